@@ -18,7 +18,6 @@ import io.agentsync.model.ResultType;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.Timeouts;
-import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -90,9 +89,6 @@ public abstract class SynchronizedAgent {
   /** If a subclass overrides it, {@link #meet} must call the override and wait for its future. */
   private final boolean overridesSyncWithAgents = overridesSyncWithAgents(getClass());
 
-  /** Lets a restart be recognized without {@link #execute}. Null in a job or run. */
-  private final @Nullable Object presence;
-
   private volatile @Nullable AgentExecution execution;
 
   private volatile RegistrationRetries retries = RegistrationRetries.NONE;
@@ -109,8 +105,9 @@ public abstract class SynchronizedAgent {
     this.synchronizer = Arguments.require("synchronizer", synchronizer);
     this.results = new RememberedResults(name);
     synchronizer.tellCleanupsTo(results);
-    this.presence =
-        synchronizer.run().isEmpty() ? AgentObjects.hold(synchronizer.location(), name) : null;
+    if (synchronizer.run().isEmpty()) {
+      AgentObjects.add(synchronizer.location(), name);
+    }
   }
 
   /**
@@ -243,8 +240,6 @@ public abstract class SynchronizedAgent {
           synchronizer.joinOrCreateSyncPoint(syncId, name, agents, options);
       remembered.attach(call);
       return call;
-    } finally {
-      Reference.reachabilityFence(presence);
     }
   }
 
@@ -272,8 +267,6 @@ public abstract class SynchronizedAgent {
     try (RememberedResults.Call remembered = results.begin(syncId)) {
       return new Barriers(synchronizer.context)
           .meet(syncId, name, agents, blocking, remembered::attach);
-    } finally {
-      Reference.reachabilityFence(presence);
     }
   }
 

@@ -24,6 +24,8 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.text.Scope;
 import java.io.IOException;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -76,6 +78,33 @@ class RestartOnEnginesTest {
           members.stream().map(it -> it.syncWithAgents("p", TEAM, options)).toList();
 
       assertThat(calls).allMatch(it -> it.join().payloads().equals(ALL_NEW));
+    }
+
+    @Test
+    void sp26_anAgentObjectCountsAfterItHasBeenCollected() throws Exception {
+      kill(startWaiting(expiring, "old", "a"));
+      AgentSynchronizer restarted = closeLater(AgentSynchronizer.open(location));
+      Member b = new Member("b", restarted);
+      WeakReference<Member> a = new WeakReference<>(new Member("a", restarted));
+      while (!a.refersTo(null)) {
+        System.gc();
+      }
+
+      Future<SyncResult> first = arrive(restarted, "new", b.getName(), "c", "a");
+
+      assertThat(first.get().payloads()).isEqualTo(ALL_NEW);
+      Reference.reachabilityFence(b);
+    }
+
+    @Test
+    void sp26_aSurvivorMeetsAKilledArrival_althoughItHasCreatedThatAgent() throws Exception {
+      AgentSynchronizer survivor = closeLater(AgentSynchronizer.open(location));
+      var unused = TEAM.stream().map(it -> new Member(it, survivor)).toList();
+      kill(startWaiting(expiring, "old", "a"));
+
+      Future<SyncResult> first = arrive(survivor, "new", "b", "c");
+
+      assertThat(first.get().payloads()).containsEntry("a", "old");
     }
 
     @Test

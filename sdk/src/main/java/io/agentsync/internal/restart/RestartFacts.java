@@ -25,7 +25,7 @@ public interface RestartFacts {
   /** Returns whether a session belongs to the callers' process. */
   boolean isOwn(String session);
 
-  /** Returns whether the callers' process holds a {@code SynchronizedAgent} with a name. */
+  /** Returns whether the callers' process has created a {@code SynchronizedAgent} with a name. */
   boolean hasObjectFor(String agent);
 
   /** Returns an agent's registrations, oldest first. */

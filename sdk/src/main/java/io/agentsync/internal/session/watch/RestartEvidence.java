@@ -10,6 +10,7 @@ import io.agentsync.internal.registry.SignsOfLife;
 import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.internal.registry.SignsOfLife.SessionLife;
 import io.agentsync.internal.restart.RestartFacts;
+import io.agentsync.internal.session.context.AgentObjects;
 import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.view.StoreView;
@@ -20,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Reads what {@link RestartRule} asks for, once and only when it is asked. If the waiting agents
@@ -31,18 +31,14 @@ final class RestartEvidence implements RestartFacts {
   private final SignsOfLifeReader signs;
   private final ArrivalProcesses processes;
   private final String ownSession;
-  private final Predicate<String> objects;
+  private final String location;
   private final Map<String, List<RegistrationPeriod>> registrations = new HashMap<>();
   private StoreView registry;
 
-  /**
-   * Prepares to judge some arrivals.
-   *
-   * @param objects answers {@link #hasObjectFor}
-   */
-  RestartEvidence(SessionContext context, Collection<Arrive> arrivals, Predicate<String> objects) {
+  /** Prepares to judge some arrivals. */
+  RestartEvidence(SessionContext context, Collection<Arrive> arrivals) {
     this.ownSession = context.session().id();
-    this.objects = objects;
+    this.location = context.store().location();
     this.registry = StoreView.of(context.store());
     this.signs = new SignsOfLifeReader(context.store());
     this.processes = signs.ofArrivals();
@@ -87,7 +83,7 @@ final class RestartEvidence implements RestartFacts {
 
   @Override
   public boolean hasObjectFor(String agent) {
-    return objects.test(agent);
+    return AgentObjects.contains(location, agent);
   }
 
   @Override

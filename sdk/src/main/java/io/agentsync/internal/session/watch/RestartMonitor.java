@@ -3,7 +3,6 @@ package io.agentsync.internal.session.watch;
 import io.agentsync.internal.diagnosis.text.OldArrivals;
 import io.agentsync.internal.restart.RestartRule;
 import io.agentsync.internal.restart.RestartRule.Doubt;
-import io.agentsync.internal.session.context.AgentObjects;
 import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.JoinRequest;
@@ -12,8 +11,6 @@ import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
-import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,9 +46,6 @@ public final class RestartMonitor {
   private final SessionContext context;
   private final JournalName name;
   private final ProcessStart start;
-
-  /** An agent's object may be collected while its call is held. */
-  private final Set<String> seenObjects = new HashSet<>();
 
   private @Nullable Inspection last;
 
@@ -101,21 +95,10 @@ public final class RestartMonitor {
   }
 
   private Inspection inspect(SyncPoint point, Barrier generation) {
-    RestartEvidence evidence = evidenceOn(generation.claims());
+    RestartEvidence evidence = new RestartEvidence(context, generation.claims());
     RestartRule rule = new RestartRule(point, generation, start.ofSession(), evidence);
     last = new Inspection(generation.nonce(), generation.open(), rule, evidence);
     return last;
-  }
-
-  private RestartEvidence evidenceOn(Collection<Arrive> arrivals) {
-    return new RestartEvidence(context, arrivals, this::hasObjectFor);
-  }
-
-  private boolean hasObjectFor(String agent) {
-    if (AgentObjects.contains(context.store().location(), agent)) {
-      seenObjects.add(agent);
-    }
-    return seenObjects.contains(agent);
   }
 
   /** Returns what to warn a call of, once it has turned out to be for a generation. */
@@ -175,7 +158,9 @@ public final class RestartMonitor {
   /** Returns whether another process has taken the name of an agent that was only cut off. */
   public boolean isReplaced(Arrive own) {
     return unlessUnreadable(
-        () -> RestartRule.isReplaced(own, start.ofSession(), evidenceOn(List.of())), () -> false);
+        () ->
+            RestartRule.isReplaced(own, start.ofSession(), new RestartEvidence(context, List.of())),
+        () -> false);
   }
 
   /** An outage is retried, but a damaged registry must not fail a wait. */
