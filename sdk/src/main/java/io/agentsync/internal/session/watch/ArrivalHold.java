@@ -65,7 +65,7 @@ public final class ArrivalHold {
   }
 
   /**
-   * Returns how much longer this hold lasts at most, or ends it for good and returns nothing.
+   * Returns how much longer this hold lasts at most, or nothing if it is time to {@link #end} it.
    *
    * @param forCallers the time that the held calls can still spare
    */
@@ -73,22 +73,21 @@ public final class ArrivalHold {
       SyncPoint point,
       Duration forCallers,
       Function<Generation, Optional<Duration>> untilDeadline) {
-    if (over || inquiry.isAnswered()) {
-      over = true;
-      return Optional.empty();
-    }
-    Duration left = Duration.ZERO;
-    if (point.open().orElse(null) instanceof Barrier open
+    if (!over
+        && !inquiry.isAnswered()
+        && point.open().orElse(null) instanceof Barrier open
         && isIn(open)
         && arrivals.stream().anyMatch(open::counts)) {
-      left = Collections.min(limits(open, forCallers, untilDeadline.apply(open)));
+      return Optional.of(Collections.min(limits(open, forCallers, untilDeadline.apply(open))))
+          .filter(it -> it.compareTo(Duration.ZERO) > 0);
     }
-    if (left.compareTo(Duration.ZERO) > 0) {
-      return Optional.of(left);
-    }
-    over = true;
-    unproven = true;
     return Optional.empty();
+  }
+
+  /** Ends this hold for good. */
+  public void end() {
+    over = true;
+    unproven |= !inquiry.isAnswered();
   }
 
   private List<Duration> limits(Barrier open, Duration forCallers, Optional<Duration> deadline) {

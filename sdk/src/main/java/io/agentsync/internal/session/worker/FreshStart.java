@@ -101,6 +101,7 @@ final class FreshStart {
                 open -> deadlines.untilNext(open, context.time().now()))
             .orElse(null);
     if (left == null) {
+      hold.end();
       operations.releaseHeld();
       return true;
     }
