@@ -27,6 +27,10 @@ import java.io.IOException;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -132,6 +136,31 @@ class RestartOnEnginesTest {
       String schema = "s" + UUID.randomUUID().toString().replace("-", "");
       return "%s?schema=%s&session-timeout=%ds"
           .formatted(database, schema, sessionTimeout.toSeconds());
+    }
+
+    /** Without the restart, the caller's session timeout of 3 s would end the hold after 7 s. */
+    @Test
+    void sp26_aHoldOutlastsTheExtraTimeAfterARestartOfTheServer() throws Exception {
+      cutOffUnexpired(location, Duration.ofMinutes(5));
+      sql("UPDATE sign_of_life SET seen = pg_postmaster_start_time() - interval '1 s'");
+      AgentSynchronizer restarted = closeLater(register(expiring, "b"));
+      Future<SyncResult> held =
+          restarted.joinOrCreateSyncPoint("p", "b", TEAM, options("new").build());
+      assertThatThrownBy(() -> held.get(9, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
+
+      sql("UPDATE session SET dead = true WHERE NOT is_connected(process)");
+      until(() -> restarted.getSyncStatus("p").arrived().contains("b"));
+      var unused = arrive(restarted, "new", "c", "a");
+
+      assertThat(held.get().payloads()).isEqualTo(ALL_NEW);
+    }
+
+    private void sql(String change) throws SQLException {
+      String url = "jdbc:" + location.replace("agents@", "").replace("?schema", "?currentSchema");
+      try (Connection connection = DriverManager.getConnection(url, "agents", "");
+          Statement statement = connection.createStatement()) {
+        statement.execute(change);
+      }
     }
   }
 
@@ -314,6 +343,22 @@ class RestartOnEnginesTest {
     }
 
     @Test
+    void sp26_aSessionThatIsGoneDoesNotEndTheHoldForAnother() throws Exception {
+      AgentSynchronizer predecessor = register(closeLater(new Relay(location)).location(), "c");
+      String session = store.sessions().get(0).id();
+      cutOffUnexpired(location.replace("session-timeout=30s", "session-timeout=6s"), MINUTE);
+      deregister("c");
+      predecessor.close();
+      store.deleteSession(session);
+      List<String> log = new CopyOnWriteArrayList<>();
+      closeLater(new LogTap(log::add));
+
+      var unused = arrive(closeLater(register(location, "c")), "new", "c", "b").get();
+
+      assertThat(log).anyMatch(it -> it.contains("a arrived at p#1 from a process that has died"));
+    }
+
+    @Test
     void sp26_aSurvivorsAnswerEndsTheHold() throws Exception {
       AgentSynchronizer survivor =
           closeLater(register(closeLater(new Relay(location)).location(), "c"));
@@ -430,7 +475,7 @@ class RestartOnEnginesTest {
     }
 
     /** Lets a arrive from a process that then looks killed, and frees the names a and b. */
-    private void cutOffUnexpired(String where, Duration timeout) throws Exception {
+    void cutOffUnexpired(String where, Duration timeout) throws Exception {
       link = closeLater(new Relay(where));
       AgentSynchronizer old = closeLater(register(link.location(), "a", "b"));
       var unused =

@@ -92,6 +92,11 @@ final class PostgresStore
   }
 
   @Override
+  public boolean anyHasExtraTime(Set<String> sessions) {
+    return shared.observer.anyHasExtraTime(tables, sessions);
+  }
+
+  @Override
   public Set<String> identities() {
     DatabaseLocation location = shared.database.location;
     // Unlike the system identifier, the microsecond of its start tells a server from its clones.

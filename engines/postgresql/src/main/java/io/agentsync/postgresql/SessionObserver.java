@@ -113,6 +113,15 @@ final class SessionObserver {
               OR seen < now() AND now() < pg_postmaster_start_time())
           """;
 
+  /** Finds the sessions that {@link #JUDGE} has given extra time, or will at their first check. */
+  private static final String EXTRA_TIME =
+      """
+      SELECT FROM session LEFT JOIN sign_of_life USING (process)
+      WHERE id = ANY (?) AND NOT dead AND NOT is_connected(process) AND (seen IS NULL
+        OR seen < pg_postmaster_start_time() AND pg_postmaster_start_time() <= now() + interval '30 s'
+        OR seen BETWEEN clock_timestamp() AND clock_timestamp() + interval '30 s')
+      """;
+
   /**
    * A session as it was read.
    *
@@ -166,6 +175,10 @@ final class SessionObserver {
     return observe(tables, sql, wanted, valid).stream()
         .map(it -> new SessionState(it.info(), bySlot(wanted, it.notes())))
         .toList();
+  }
+
+  boolean anyHasExtraTime(Tables tables, Collection<String> ids) {
+    return !tables.query(EXTRA_TIME, row -> true, (Object) valid(ids)).isEmpty();
   }
 
   private static String[] valid(Collection<String> ids) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.internal.engine.ExpiringSessions;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
@@ -132,6 +133,47 @@ class ServerFailureTest {
     fail(how);
 
     assertThat(List.of(probe(location, session), probe(location, session))).containsOnly(life);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"restart,true", "crash,true", "connections,false"})
+  void extraTimeIsReportedBeforeAndAfterTheFirstCheck(String how, boolean extra) {
+    String session = silentSession();
+
+    fail(how);
+
+    assertThat(hasExtraTime(session)).isEqualTo(extra);
+    probe(location, session);
+    assertThat(hasExtraTime(session)).isEqualTo(extra);
+  }
+
+  /** A clock that has been set back leaves a sign of life in the future. */
+  @ParameterizedTest
+  @ValueSource(strings = {"now()", "now() + interval '1 h'"})
+  void aSignOfLifeSinceTheRestartLeavesNoExtraTime(String seen) {
+    String session = silentSession();
+    server.restart();
+
+    server.sql("UPDATE s.sign_of_life SET seen = " + seen);
+
+    assertThat(hasExtraTime(session)).isFalse();
+  }
+
+  @Test
+  void theExtraTimeOfAnotherSessionIsNotReported() {
+    silentSession();
+    server.restart();
+
+    try (JournalStore store = open(location);
+        JournalStore.Session own = store.openSession(new ManualTime().now())) {
+      assertThat(hasExtraTime(own.id())).isFalse();
+    }
+  }
+
+  private boolean hasExtraTime(String session) {
+    try (JournalStore observer = open(apart(location))) {
+      return ((ExpiringSessions) observer).anyHasExtraTime(Set.of(session));
+    }
   }
 
   @Test

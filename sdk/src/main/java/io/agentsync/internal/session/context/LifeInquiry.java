@@ -1,5 +1,6 @@
 package io.agentsync.internal.session.context;
 
+import io.agentsync.internal.engine.ExpiringSessions;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.SessionState;
 import io.agentsync.model.StoreException;
@@ -36,9 +37,10 @@ public final class LifeInquiry {
   private final Peers peers;
   private final ScheduledExecutorService thread;
   private final Set<String> sessions;
-  private final long endsAt;
+  private final Duration limit;
   private final CompletableFuture<Void> answer = new CompletableFuture<>();
   private final Set<String> expired = ConcurrentHashMap.newKeySet();
+  private volatile long countsFrom;
 
   // These belong to the thread.
   private final Map<String, List<byte[]>> firstNotes = new HashMap<>();
@@ -55,7 +57,8 @@ public final class LifeInquiry {
     this.peers = peers;
     this.thread = thread;
     this.sessions = Set.copyOf(sessions);
-    this.endsAt = context.ticker().nanos() + limit.toNanos();
+    this.limit = limit;
+    this.countsFrom = context.ticker().nanos();
   }
 
   /** Returns whether a session has shown a sign of life, or all have expired. */
@@ -68,14 +71,14 @@ public final class LifeInquiry {
     var unused = answer.thenRun(action);
   }
 
-  /** Returns whether a session was found dead during this inquiry. */
+  /** Returns whether a session was found dead or gone during this inquiry. */
   public boolean hasExpired(String session) {
     return expired.contains(session);
   }
 
-  /** Returns the time until this inquiry gives up. */
+  /** Returns the time until this inquiry gives up, which a restart of the server postpones. */
   public Duration timeLeft() {
-    return Duration.ofNanos(endsAt - context.ticker().nanos());
+    return limit.minusNanos(context.ticker().nanos() - countsFrom);
   }
 
   void round() {
@@ -88,6 +91,9 @@ public final class LifeInquiry {
           sessions.stream().filter(it -> !hasExpired(it)).limit(group).collect(Collectors.toSet());
       peers.notifySessions(silent, ClockInquiries.QUESTION);
       group = Math.min(2 * group, sessions.size());
+      if (context.store() instanceof ExpiringSessions engine && engine.anyHasExtraTime(sessions)) {
+        countsFrom = context.ticker().nanos();
+      }
     } catch (StoreException e) {
       // The next round tries again.
     }
@@ -100,11 +106,8 @@ public final class LifeInquiry {
   private boolean isSettledBy(Map<String, SessionState> found) {
     for (String session : sessions) {
       SessionState state = found.get(session);
-      if (state == null) {
-        // Its process has closed it, and a session that has left no trace never expires.
-        return true;
-      }
-      if (state.info().life() == Life.DEAD) {
+      // A session that was closed or cleaned up leaves no trace, and says nothing about the others.
+      if (state == null || state.info().life() == Life.DEAD) {
         expired.add(session);
       } else if (hasNewNote(session, state.notes())) {
         return true;
