@@ -115,19 +115,26 @@ final class OldServiceMain {
   }
 
   private Map<String, Long> growth(int few) throws Exception {
-    // Twice, so that the classes of a measurement and of a rare path are loaded.
     work(few);
-    counts(size());
+    // Classes that a rare path loads look like growth, but only once.
+    Map<String, Long> grown = growth(few, Duration.ZERO);
+    for (int again = 0; again < 2 && !grown.isEmpty(); again++) {
+      // Some things end by a timer, such as the watch of a canceled gather after ten seconds.
+      grown = growth(few, Duration.ofSeconds(15));
+    }
+    return grown;
+  }
+
+  private Map<String, Long> growth(int few, Duration toSettle) throws Exception {
     String young = size();
     work(9 * few);
-    // Some things end by a timer, such as the watch of a canceled gather after ten seconds.
-    long end = System.nanoTime() + Duration.ofSeconds(40).toNanos();
+    long end = System.nanoTime() + toSettle.toNanos();
     while (true) {
       Map<String, Long> grown = counts(size());
       counts(young).forEach((what, count) -> grown.computeIfPresent(what, (k, n) -> n - count));
       // Something that each call leaves behind has grown by nine times as much.
       grown.values().removeIf(growth -> growth <= 5L * few);
-      if (grown.isEmpty() || System.nanoTime() - end > 0) {
+      if (grown.isEmpty() || System.nanoTime() - end >= 0) {
         return grown;
       }
       Thread.sleep(1_000);
