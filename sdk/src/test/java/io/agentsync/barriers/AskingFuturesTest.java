@@ -208,7 +208,7 @@ class AskingFuturesTest {
     long end = System.nanoTime() + MINUTES.toNanos(1);
     while (!condition.getAsBoolean()) {
       assertThat(System.nanoTime() - end).as("time past the limit").isNegative();
-      Thread.yield();
+      Thread.onSpinWait();
     }
   }
 }

@@ -141,6 +141,7 @@ public class CallFuture<T> extends AwaitedFuture<T> {
     }
   }
 
+  @SuppressWarnings("NullAway") // A caller may complete a future with null.
   private void reactAndComplete() {
     react();
     Outcome<T> known = Objects.requireNonNull(outcome());
@@ -235,7 +236,7 @@ public class CallFuture<T> extends AwaitedFuture<T> {
   }
 
   /** Overrides the method of Java 19, which would not see the outcome while the pool is full. */
-  @SuppressWarnings("MissingOverride")
+  @SuppressWarnings({"MissingOverride", "NullAway"})
   public final T resultNow() {
     if (!isDone() || isCompletedExceptionally()) {
       throw new IllegalStateException("The future has no result.");
