@@ -49,7 +49,10 @@ class RollingUpgradeTest {
   private static final String RELEASE = "6b80acd4";
 
   /** Only the full size has the time to run teams with it. */
-  private static final String LATEST = "8611843e";
+  private static final String LATEST = "221423a0";
+
+  /** It does not know the cause that is stored with a wait that was given up. */
+  private static final String WITHOUT_GIVEN_UP_CAUSES = "8611843e";
 
   /** Its arrivals and tombstones do not describe the team, and its cleanup saves no results. */
   private static final String WITHOUT_PAYLOADS = "1b16d44b";
@@ -112,7 +115,7 @@ class RollingUpgradeTest {
 
   @Test
   void sp21_anOldToolSkipsTheCauseOfAWaitThatWasGivenUp_andRaisesNoAlarm() throws Exception {
-    MemberBuild old = MemberBuild.released(LATEST, scratch);
+    MemberBuild old = MemberBuild.released(WITHOUT_GIVEN_UP_CAUSES, scratch);
     Path store = directory.resolve("store");
     try (AgentSynchronizer sync = AgentSynchronizer.open(store.toString())) {
       Set<String> both = Set.of("ann", "bob");
