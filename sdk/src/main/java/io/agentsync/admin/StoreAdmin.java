@@ -503,10 +503,14 @@ public final class StoreAdmin {
       JournalName name = newest.get() instanceof Gather ? SyncSpaces.gather(point) : point;
       removed = handle.session().remove(name, finished, REMOVAL_TIMEOUT);
       // Another process may have been faster.
-      newest = removed ? Optional.empty() : inspector.newest(point);
+      newest = removed ? newest : inspector.newest(point);
     }
-    if (newest.isEmpty()) {
-      context.rememberedResults().forEach(it -> it.removed(point, began));
+    for (RememberedResults agent : context.rememberedResults()) {
+      if (removed) {
+        agent.removed(point, began);
+      } else if (newest.isEmpty()) {
+        agent.absent(point, began);
+      }
     }
     return removed;
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizedAgent;
+import io.agentsync.WaitObserver;
 import io.agentsync.internal.session.PrintedWarnings;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.SyncResult;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -112,6 +114,26 @@ class RememberedResultsTest {
     sync.meet("p", "bob", PAIR);
 
     assertThat(ann.getSyncResult("p")).containsSame(pending.get());
+  }
+
+  @Test
+  void aCleanupThatFindsNothingJustBeforeTheArrivalDoesNotCount() throws Exception {
+    AtomicReference<Runnable> beforeArrival = new AtomicReference<>(() -> {});
+    WaitObserver observer =
+        (syncId, agent, run) -> {
+          beforeArrival.getAndSet(() -> {}).run();
+          return (result, failure) -> {};
+        };
+    try (AgentSynchronizer observed =
+        AgentSynchronizer.builder().store(store).observer(observer).build()) {
+      ann = agentOf(observed);
+      beforeArrival.set(() -> observed.cleanupSyncPoint("p"));
+
+      ann.meet("p", ALONE).orThrow();
+      useIds(1_000);
+
+      assertThat(ann.getSyncResult("p")).isPresent();
+    }
   }
 
   @Test

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A thread that only asks whether a wait is over gets the answer, and runs no stage. */
@@ -98,13 +99,12 @@ class AskingFuturesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("questions")
-  void afterTheAnswerANewStageRunsImmediately(Kind kind, Question question) throws Exception {
+  @EnumSource
+  void afterTheAnswerAFirstStageRunsImmediately(Kind kind) throws Exception {
     Wait wait = begin(kind);
-    var unused = wait.future().thenRun(() -> {});
 
     wait.end().run();
-    askUntilOver(wait, question);
+    askUntilOver(wait, Question.IS_DONE);
 
     assertThat(wait.future().thenRun(() -> {})).isDone();
   }

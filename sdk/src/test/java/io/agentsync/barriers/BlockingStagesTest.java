@@ -175,6 +175,18 @@ class BlockingStagesTest {
     assertThat(seen.get()).isEmpty();
   }
 
+  @Test
+  void sp06_anArrivalIsWithdrawnBeforeAStageInTheMiddleOfACanceledChainRuns() throws Exception {
+    CompletableFuture<Boolean> middle = waitAt("p", "ann").thenApply(SyncResult::success);
+    CompletableFuture<Set<String>> seen =
+        CompletableFuture.allOf(middle)
+            .handle((none, failure) -> sync.getSyncStatus("p").arrived());
+
+    middle.thenApply(it -> it).cancel(false);
+
+    assertThat(seen.get()).isEmpty();
+  }
+
   /** Returns false after an interrupt. */
   private boolean block(CountDownLatch running) {
     names.add(Thread.currentThread().getName());

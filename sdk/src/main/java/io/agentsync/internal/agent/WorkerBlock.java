@@ -95,7 +95,8 @@ public record WorkerBlock(
     }
   }
 
-  private void giveUp() {
+  /** Notes that this worker has started, but is not going to deliver. */
+  public void giveUp() {
     context
         .handle()
         .present()

@@ -312,6 +312,8 @@ final class FanOutWorker {
   /** Drops the worker if it is queued, and interrupts it if it is in its block. */
   synchronized void stop() {
     if (take()) {
+      // Its start may be on record already.
+      var unused = start.thenRun(block::giveUp);
       done.complete(true);
     } else if (thread != null && !interrupted) {
       interrupted = true;

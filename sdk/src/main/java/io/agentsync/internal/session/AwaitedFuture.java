@@ -90,12 +90,20 @@ public class AwaitedFuture<T> extends PooledFuture<T> implements Threads.Wait {
 
   /** Cancels the futures that only this one was waiting for, however long their chain is. */
   private void release() {
-    for (AwaitedFuture<?> next = detach(); next != null; ) {
-      AwaitedFuture<?> unwanted = next;
-      // Before the cancel, which would otherwise continue the chain by recursion.
-      next = unwanted.detach();
-      unwanted.cancel(false);
+    // All are detached first, or each cancel would continue the chain by recursion.
+    Deque<AwaitedFuture<?>> unwanted = new ArrayDeque<>();
+    for (AwaitedFuture<?> next = detach(); next != null; next = next.detach()) {
+      unwanted.add(next);
     }
+    if (!unwanted.isEmpty()) {
+      unwanted.removeLast().cancelAfter(() -> unwanted.forEach(it -> it.cancel(false)));
+    }
+  }
+
+  /** Cancels the derived futures first, because the end of this one would complete them. */
+  void cancelAfter(Runnable cancelDerived) {
+    cancelDerived.run();
+    cancel(false);
   }
 
   /** Stops waiting, and returns the future that was holding this one up, if it is now unwanted. */

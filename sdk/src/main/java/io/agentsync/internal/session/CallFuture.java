@@ -5,8 +5,10 @@ import io.agentsync.internal.thread.StagePool;
 import io.agentsync.internal.thread.Threads;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -14,6 +16,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -31,16 +34,13 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>A thread that only asks for a settled outcome never runs a stage. If there are none, it
- * publishes the future itself. Otherwise it has the pool do that immediately, so that {@code allOf}
- * and the JDK's other final methods see the same state. If the pool is full, the thread still gets
- * the outcome.
+ * completes the future itself. Otherwise it gives the pool a moment, so that {@code allOf}, {@code
+ * state} and new stages agree with its answer. If the pool is busy, it gets the outcome anyway.
  */
 public class CallFuture<T> extends AwaitedFuture<T> {
 
-  /** Bounds how long a thread that asks waits for another thread to publish. */
-  private static final Duration TO_PUBLISH = Duration.ofMillis(500);
-
-  private static final long POLL_NANOS = 20_000;
+  /** Counts from the outcome, not from each question. The pool can add a thread in this time. */
+  private static final long TO_PUBLISH_NANOS = Duration.ofMillis(120).toNanos();
 
   /** A value, unless there is a failure. Compared by identity, to tell whose outcome counts. */
   static final class Outcome<T> {
@@ -59,15 +59,25 @@ public class CallFuture<T> extends AwaitedFuture<T> {
     static <T> Outcome<T> failure(Throwable failure) {
       return new Outcome<>(null, Objects.requireNonNull(failure));
     }
+
+    @SuppressWarnings("NullAway") // A caller may complete a future with null.
+    private CompletableFuture<T> passTo(CompletableFuture<T> future) {
+      boolean unused =
+          failure == null ? future.complete(value) : future.completeExceptionally(failure);
+      return future;
+    }
   }
 
   private final AtomicReference<@Nullable Outcome<T>> outcome = new AtomicReference<>();
   private final CountDownLatch settled = new CountDownLatch(1);
 
-  /** Has the outcome before this future does, and only the library's own stages. */
-  private final CompletableFuture<T> early = new CompletableFuture<>();
+  /** Has only the library's own stages. */
+  private final CompletableFuture<T> reactions = new CompletableFuture<>();
 
-  private final AtomicReference<@Nullable Runnable> inPool = new AtomicReference<>();
+  private final AtomicBoolean inPool = new AtomicBoolean();
+  private final CountDownLatch completing = new CountDownLatch(1);
+  private volatile long decidedAt;
+  private volatile @Nullable Thread reacting;
 
   /** Decides the race between the first stage and a thread that has found no stages. */
   private final AtomicReference<@Nullable Boolean> hasStages = new AtomicReference<>();
@@ -81,7 +91,7 @@ public class CallFuture<T> extends AwaitedFuture<T> {
    * arrival. They come before the application's stages, and do not count as waiting for the future.
    */
   public static <T> CompletionStage<T> beforeStages(CompletableFuture<T> future) {
-    return future instanceof CallFuture<T> call ? call.early : future.minimalCompletionStage();
+    return future instanceof CallFuture<T> call ? call.reactions : future.minimalCompletionStage();
   }
 
   /** Fails a future without running the application's stages on the calling thread. */
@@ -106,6 +116,9 @@ public class CallFuture<T> extends AwaitedFuture<T> {
 
   /** Fixes the outcome, unless there already is one. */
   final boolean decide(Outcome<T> given) {
+    if (outcome() == null) {
+      decidedAt = Ticker.SYSTEM.nanos();
+    }
     return outcome.compareAndSet(null, given);
   }
 
@@ -123,11 +136,10 @@ public class CallFuture<T> extends AwaitedFuture<T> {
 
   /** Runs the library's reactions to the outcome, unless another thread has. */
   final void react() {
-    Outcome<T> known = Objects.requireNonNull(outcome());
-    if (known.failure == null) {
-      early.complete(known.value);
-    } else {
-      early.completeExceptionally(known.failure);
+    if (!reactions.isDone()) {
+      reacting = Thread.currentThread();
+      var unused = Objects.requireNonNull(outcome()).passTo(reactions);
+      reacting = null;
     }
   }
 
@@ -143,12 +155,20 @@ public class CallFuture<T> extends AwaitedFuture<T> {
 
   @SuppressWarnings("NullAway") // A caller may complete a future with null.
   private void reactAndComplete() {
-    react();
     Outcome<T> known = Objects.requireNonNull(outcome());
+    reactIfSettled();
+    completing.countDown();
     if (known.failure == null) {
       super.complete(known.value);
     } else {
       super.completeExceptionally(known.failure);
+    }
+  }
+
+  /** Until this future is settled, the reactions belong to the thread that is ending it. */
+  private void reactIfSettled() {
+    if (isSettled()) {
+      react();
     }
   }
 
@@ -158,9 +178,8 @@ public class CallFuture<T> extends AwaitedFuture<T> {
    * @param context wraps the task that runs the stages
    */
   public final void publishInPool(UnaryOperator<Runnable> context) {
-    Runnable task = context.apply(this::publish);
-    if (inPool.compareAndSet(null, task)) {
-      StagePool.SHARED.execute(task);
+    if (inPool.compareAndSet(false, true)) {
+      StagePool.SHARED.execute(context.apply(this::publish));
     }
   }
 
@@ -192,50 +211,59 @@ public class CallFuture<T> extends AwaitedFuture<T> {
     }
   }
 
-  /** Returns whether only {@link #early} has the outcome, after trying to get this published. */
-  private boolean isUnpublished() {
-    if (super.isDone() || outcome() == null || publishIfNoStages()) {
-      return false;
-    }
-    react();
-    long start = Ticker.SYSTEM.nanos();
-    while (!super.isDone()) {
-      Runnable task = inPool.get();
-      if ((task != null && !StagePool.SHARED.hurry(task))
-          || Ticker.SYSTEM.nanos() - start > TO_PUBLISH.toNanos()) {
-        return true;
-      }
-      LockSupport.parkNanos(POLL_NANOS);
-    }
-    return false;
-  }
-
   @Override
   final @Nullable CompletableFuture<T> standIn() {
-    return isUnpublished() ? early : null;
+    Outcome<T> known = outcome();
+    if (super.isDone() || known == null || publishIfNoStages()) {
+      return null;
+    }
+    reactIfSettled();
+    // A thread of the pool, or one that is reacting, might wait for itself.
+    if (StagePool.current().isEmpty() && !Thread.currentThread().equals(reacting)) {
+      long end = decidedAt + TO_PUBLISH_NANOS;
+      if (Threads.uninterruptibly(end - Ticker.SYSTEM.nanos(), completing::await)) {
+        // The other thread has only one step left.
+        while (!super.isDone()) {
+          LockSupport.parkNanos(1_000);
+        }
+      }
+    }
+    return super.isDone() ? null : known.passTo(new CompletableFuture<>());
+  }
+
+  /** Returns the value of a future that has one by now, and does not wait for its publication. */
+  public static <T> Optional<T> valueOf(CompletableFuture<T> future) {
+    return future instanceof CallFuture<T> call
+        ? Optional.ofNullable(call.outcome()).map(it -> it.value)
+        : Optional.of(future)
+            .filter(it -> it.isDone() && !it.isCompletedExceptionally())
+            .map(CompletableFuture::join);
   }
 
   @Override
   public final boolean isDone() {
-    return isUnpublished() || super.isDone();
+    return standIn() != null || super.isDone();
   }
 
   @Override
   public final boolean isCancelled() {
-    return isUnpublished() ? early.isCancelled() : super.isCancelled();
+    CompletableFuture<T> standIn = standIn();
+    return standIn == null ? super.isCancelled() : standIn.isCancelled();
   }
 
   @Override
   public final boolean isCompletedExceptionally() {
-    return isUnpublished() ? early.isCompletedExceptionally() : super.isCompletedExceptionally();
+    CompletableFuture<T> standIn = standIn();
+    return standIn == null ? super.isCompletedExceptionally() : standIn.isCompletedExceptionally();
   }
 
   @Override
   public final T getNow(T absent) {
-    return isUnpublished() ? early.getNow(absent) : super.getNow(absent);
+    CompletableFuture<T> standIn = standIn();
+    return standIn == null ? super.getNow(absent) : standIn.getNow(absent);
   }
 
-  /** Overrides the method of Java 19, which would not see the outcome while the pool is full. */
+  /** Overrides the method of Java 19, which would not see the outcome while the pool is busy. */
   @SuppressWarnings({"MissingOverride", "NullAway"})
   public final T resultNow() {
     if (!isDone() || isCompletedExceptionally()) {
@@ -244,14 +272,25 @@ public class CallFuture<T> extends AwaitedFuture<T> {
     return getNow(null);
   }
 
+  /** See {@link #resultNow}. */
+  @SuppressWarnings({"MissingOverride", "NullAway"})
+  public final Throwable exceptionNow() {
+    try {
+      var unused = isCancelled() ? null : getNow(null);
+    } catch (CompletionException failure) {
+      return Objects.requireNonNullElse(failure.getCause(), failure);
+    }
+    throw new IllegalStateException("The future has not failed.");
+  }
+
   @Override
   public final boolean complete(T value) {
-    return endAndPublish(Outcome.of(value));
+    return endAndPublish(Outcome.of(value), () -> {});
   }
 
   @Override
   public final boolean completeExceptionally(Throwable cause) {
-    return endAndPublish(Outcome.failure(cause));
+    return endAndPublish(Outcome.failure(cause), () -> {});
   }
 
   @Override
@@ -268,8 +307,15 @@ public class CallFuture<T> extends AwaitedFuture<T> {
     }
   }
 
-  private boolean endAndPublish(Outcome<T> given) {
+  @Override
+  final void cancelAfter(Runnable cancelDerived) {
+    // The arrival is withdrawn before any stage runs.
+    endAndPublish(Outcome.failure(new CancellationException()), cancelDerived);
+  }
+
+  private boolean endAndPublish(Outcome<T> given, Runnable between) {
     boolean counts = !isDone() && endWith(given);
+    between.run();
     if (counts) {
       publish();
     }

@@ -93,6 +93,18 @@ public record LeadCall(
                 ? Optional.empty()
                 : Optional.of(worker.stillWaiting());
           }
+
+          @Override
+          public void obtrudeValue(T value) {
+            complete(value);
+            super.obtrudeValue(value);
+          }
+
+          @Override
+          public void obtrudeException(Throwable failure) {
+            completeExceptionally(failure);
+            super.obtrudeException(failure);
+          }
         };
     Steps<T> steps = new Steps<>(future, this);
     LeadWait wait =

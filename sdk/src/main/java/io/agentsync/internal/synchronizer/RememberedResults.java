@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * worker, so only the result of an ended call is kept. That result is dropped once its sync point
  * has been cleaned up and the agent has used {@link #RECENT_IDS} other IDs.
  *
- * <p>This class is thread-safe, and calls no future under its lock.
+ * <p>This class is thread-safe, and runs no stage under its lock.
  */
 public final class RememberedResults {
 
@@ -96,12 +96,7 @@ public final class RememberedResults {
     private Optional<SyncResult> result() {
       // In this order, because the result is set before the future is dropped.
       CompletableFuture<SyncResult> wait = future;
-      if (wait == null) {
-        return Optional.ofNullable(result);
-      }
-      return wait.isDone() && !wait.isCompletedExceptionally()
-          ? Optional.ofNullable(wait.getNow(null))
-          : Optional.empty();
+      return wait == null ? Optional.ofNullable(result) : CallFuture.valueOf(wait);
     }
   }
 
@@ -180,7 +175,7 @@ public final class RememberedResults {
   }
 
   /**
-   * Notes that a cleanup has removed a sync point, or was asked to and did not find it.
+   * Notes that a cleanup has removed a sync point.
    *
    * @param began the value of {@link #now} before the cleanup
    */
@@ -191,7 +186,14 @@ public final class RememberedResults {
     }
   }
 
-  /** Like the other form, for a cleanup that has looked at all sync points. */
+  /** Notes that a sync point was to be removed, but did not exist. */
+  public synchronized void absent(JournalName point, long began) {
+    if (point.space().equals(space)) {
+      cleanedUp(point.id(), call -> call.began < began && call.result().isPresent());
+    }
+  }
+
+  /** Notes the outcome of a cleanup that has looked at all sync points. */
   public synchronized void removed(
       Predicate<JournalName> removed, Predicate<JournalName> absent, long began) {
     for (String syncId : new ArrayList<>(calls.keySet())) {

@@ -87,39 +87,21 @@ public final class StagePool implements Executor {
     Runnable first = queue.element();
     // Only a thread that is waiting for work takes this offer.
     if (busy < limit && threads.getQueue().offer(() -> drain(first))) {
-      handedOver(first);
+      handedOver();
     } else if (busy == 0) {
-      addThread(first);
+      addThread();
     }
     watch();
   }
 
-  /**
-   * Starts a task now if it is still queued, because another thread is waiting for it to begin.
-   * Returns false if it has to stay in the queue.
-   */
-  public synchronized boolean hurry(Runnable task) {
-    if (!queue.contains(task)) {
-      return true;
-    }
-    if (busy >= limit) {
-      return false;
-    }
-    try {
-      addThread(task);
-      return true;
-    } catch (OutOfMemoryError noThread) {
-      return false;
-    }
-  }
-
-  private void addThread(Runnable first) {
+  private void addThread() {
+    Runnable first = queue.element();
     threads.execute(() -> drain(first));
-    handedOver(first);
+    handedOver();
   }
 
-  private void handedOver(Runnable task) {
-    queue.remove(task);
+  private void handedOver() {
+    queue.remove();
     taken++;
     busy++;
   }
@@ -180,7 +162,7 @@ public final class StagePool implements Executor {
       return;
     }
     for (int more = Math.min(Math.min(growth, queue.size()), limit - busy); more > 0; more--) {
-      addThread(queue.element());
+      addThread();
     }
     growth = Math.min(2 * growth, limit);
   }

@@ -11,6 +11,7 @@ import io.agentsync.journal.Engines;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.Durability;
 import io.agentsync.model.GatherFailedException;
+import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncState;
 import java.io.File;
@@ -228,7 +229,7 @@ final class OldServiceMain {
   private void callAs(Agent agent, AgentSynchronizer view, String id, Set<String> team)
       throws Exception {
     switch (way) {
-      case AGENT_MEET -> agent.at(id).only(team).within(timeout).meet();
+      case AGENT_MEET -> meet(agent.at(id).only(team).within(timeout));
       case AGENT_MEET_ASYNC -> end(agent.at(id).only(team).within(timeout).meetAsync());
       case PHASES -> agent.joinPhases(team, id + "-a", id + "-b").advance();
       default -> {
@@ -266,6 +267,16 @@ final class OldServiceMain {
         }
       }
     } catch (GatherFailedException e) {
+      if (ending != Ending.TIMEOUT) {
+        throw e;
+      }
+    }
+  }
+
+  private void meet(Agent.Arrival arrival) throws InterruptedException {
+    try {
+      arrival.meet();
+    } catch (SyncFailedException e) {
       if (ending != Ending.TIMEOUT) {
         throw e;
       }

@@ -52,8 +52,9 @@ class OldServiceTest {
         all.add(String.join(",", way, novelty, ending));
       }
     }
-    // An agent's own memory of its calls is what differs most between the rows.
-    List<String> rows = way.equals("SYNC_WITH_AGENTS") ? all : TestSize.sample(2, all);
+    // These two ways keep the most state of their own.
+    boolean whole = way.equals("SYNC_WITH_AGENTS") || way.equals("FAN_OUT_ASYNC");
+    List<String> rows = whole ? all : TestSize.sample(1, all);
     List<String> arguments = new ArrayList<>(List.of(directory.toString(), "20"));
     arguments.addAll(rows);
 

@@ -60,17 +60,6 @@ class StagePoolTest {
   }
 
   @Test
-  void aTaskThatIsHurriedPassesTheQueue() throws Exception {
-    CountDownLatch ran = new CountDownLatch(1);
-    Runnable task = ran::countDown;
-    submitBlocking(3);
-    pool.execute(task);
-
-    assertThat(pool.hurry(task)).isTrue();
-    ran.await();
-  }
-
-  @Test
   void aQueueThatMovesQuicklyGetsNoThread() throws Exception {
     Semaphore turns = new Semaphore(0);
     for (int i = 0; i < 1000; i++) {

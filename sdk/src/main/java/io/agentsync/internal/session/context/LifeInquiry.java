@@ -4,6 +4,7 @@ import io.agentsync.internal.engine.ExpiringSessions;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.SessionState;
 import io.agentsync.model.StoreException;
+import io.agentsync.model.StoreUnreachableException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -41,6 +42,7 @@ public final class LifeInquiry {
   private final CompletableFuture<Void> answer = new CompletableFuture<>();
   private final Set<String> expired = ConcurrentHashMap.newKeySet();
   private volatile long countsFrom;
+  private volatile boolean unreachable;
 
   // These belong to the thread.
   private final Map<String, List<byte[]>> firstNotes = new HashMap<>();
@@ -78,7 +80,9 @@ public final class LifeInquiry {
 
   /** Returns the time until this inquiry gives up, which a restart of the server postpones. */
   public Duration timeLeft() {
-    return limit.minusNanos(context.ticker().nanos() - countsFrom);
+    Duration left = limit.minusNanos(context.ticker().nanos() - countsFrom);
+    // Only a server that is back can say whether it was restarted.
+    return unreachable ? Collections.max(List.of(left, LONGEST_PAUSE)) : left;
   }
 
   void round() {
@@ -94,8 +98,10 @@ public final class LifeInquiry {
       if (context.store() instanceof ExpiringSessions engine && engine.anyHasExtraTime(sessions)) {
         countsFrom = context.ticker().nanos();
       }
+      unreachable = false;
     } catch (StoreException e) {
       // The next round tries again.
+      unreachable = e instanceof StoreUnreachableException;
     }
     if (!timeLeft().isNegative()) {
       var unused = thread.schedule(this::round, pause.toNanos(), TimeUnit.NANOSECONDS);

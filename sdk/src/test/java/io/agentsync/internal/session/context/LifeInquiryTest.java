@@ -8,6 +8,7 @@ import io.agentsync.internal.session.ScriptedStore;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Session;
+import io.agentsync.model.StoreUnreachableException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Map;
@@ -17,6 +18,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** When a hold may end (SP-26). The test runs each round of the inquiry itself. */
 class LifeInquiryTest {
@@ -30,6 +33,7 @@ class LifeInquiryTest {
   private final LifeInquiry inquiry = askBoth();
   private long nanos;
   private boolean extraTime;
+  private boolean down;
 
   @Test
   void sp26_aClosedSessionDoesNotAnswerForAnother() {
@@ -89,6 +93,28 @@ class LifeInquiryTest {
     assertThat(inquiry.isAnswered()).isTrue();
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, 14", "false, -7"})
+  void sp26_afterALongOutageOnlyARestartPostponesTheLimit(boolean restarted, int secondsLeft) {
+    roundAt(0);
+    down = true;
+    roundAt(20);
+    assertThat(inquiry.timeLeft()).isPositive();
+
+    down = false;
+    extraTime = restarted;
+    roundAt(21);
+
+    assertThat(inquiry.timeLeft()).isEqualTo(Duration.ofSeconds(secondsLeft));
+  }
+
+  private boolean hasExtraTime() {
+    if (down) {
+      throw new StoreUnreachableException("the store", "it is not responding", null);
+    }
+    return extraTime;
+  }
+
   private void roundAt(int second) {
     nanos = Duration.ofSeconds(second).toNanos();
     inquiry.round();
@@ -107,7 +133,7 @@ class LifeInquiryTest {
                 (proxy, method, arguments) ->
                     switch (method.getName()) {
                       case "withShortTimeout" -> proxy;
-                      case "anyHasExtraTime" -> extraTime;
+                      case "anyHasExtraTime" -> hasExtraTime();
                       default -> method.invoke(store, arguments);
                     });
     SessionContext context =
