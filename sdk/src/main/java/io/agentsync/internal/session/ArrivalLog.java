@@ -206,8 +206,7 @@ public final class ArrivalLog {
       return reader
           .registration(agent)
           // A call after the agent's death is another execution's, and its absence shows that.
-          .filter(
-              held -> !followed.contains(journalOf(agent)) || !isDead(agent, held, reader, view))
+          .filter(held -> !followed.contains(journalOf(agent)) || !isDead(agent, held, view))
           .map(held -> log().append(journalOf(agent), record.apply(held.since().wall())))
           .orElse(false);
     } catch (RuntimeException e) {
@@ -217,12 +216,10 @@ public final class ArrivalLog {
     }
   }
 
-  private static boolean isDead(
-      String agent, Registration held, AgentReader reader, StoreView view) {
-    return reader
-        .info(agent, held, new SignsOfLifeReader(view))
-        .filter(it -> it.liveness() == Liveness.DEAD)
-        .isPresent();
+  /** Does not wait for an {@code exec} to record the end, because it may be waiting for us. */
+  private boolean isDead(String agent, Registration held, StoreView view) {
+    return held.info(agent, new SignsOfLifeReader(view).of(agent, held), time.now()).liveness()
+        == Liveness.DEAD;
   }
 
   /** A race creates a second log, which does no harm. */
