@@ -51,9 +51,10 @@ public final class CommandRegistration {
   }
 
   /** Sends heartbeats until the command has ended. */
-  void sendHeartbeats(Process process) {
+  void sendHeartbeats(Process process, Runnable withEach) {
     try {
       while (!process.waitFor(HEARTBEAT_SECONDS, TimeUnit.SECONDS)) {
+        withEach.run();
         sendHeartbeat();
       }
     } catch (InterruptedException e) {

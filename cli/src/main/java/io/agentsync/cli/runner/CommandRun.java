@@ -68,7 +68,7 @@ public final class CommandRun {
   private final Optional<ExecJob> job;
   private final CompletableFuture<Process> started = new CompletableFuture<>();
   private final StopSignal signal;
-  private final LeftoverSyncs syncs;
+  private final LeftoverSyncs syncs = new LeftoverSyncs();
   private Optional<ExecWorker> worker = Optional.empty();
   private boolean wasStopped;
 
@@ -83,7 +83,6 @@ public final class CommandRun {
     this.synchronizer = synchronizer;
     this.settings = settings;
     this.agent = settings.agent();
-    this.syncs = new LeftoverSyncs(agent, settings.gatherId().isPresent());
     this.result = result;
     this.stderr = stderr;
     this.job =
@@ -116,7 +115,8 @@ public final class CommandRun {
    * @throws CommandException if the command is not needed, or is already running as this worker
    */
   public int run(ProcessBuilder builder) throws InterruptedException {
-    try (SignalHandlers unused = SignalHandlers.forwardingTo(started, this::signaled)) {
+    try (SignalHandlers unused = SignalHandlers.forwardingTo(started, this::signaled);
+        syncs) {
       SynchronizedAgentRegistry registry = synchronizer.registry();
       synchronizer.admin().localAgents().actAsExec();
       worker =
@@ -124,7 +124,7 @@ public final class CommandRun {
               .gatherId()
               .map(id -> new ExecWorker(call, synchronizer, id, agent, settings, result, stderr));
       call.prepareEnvironment(builder.environment(), agent);
-      syncs.mark(builder.environment());
+      syncs.prepare(call, agent, builder.environment());
       job.ifPresent(it -> it.prepare(builder));
       if (settings.keepsStderr()) {
         stderr.attachTo(builder);
@@ -139,6 +139,7 @@ public final class CommandRun {
       started.complete(process);
       result.onGroupSignal(this::signaled);
       stderr.commandStarted(process, detail -> registry.recordStderr(process, detail));
+      syncs.started(process, synchronizer);
       CommandRegistration registration =
           new CommandRegistration(synchronizer, agent, worker.isPresent());
       DroppedDetails.between(earlier, registration.first())
@@ -146,7 +147,7 @@ public final class CommandRun {
       Optional<Stop> stop = await(process, registration);
       Moment exit = call.time().now();
       wasStopped = stop.isPresent();
-      endLeftoverSyncs(process.exitValue(), exit);
+      syncs.end(verdictOn(process.exitValue(), exit));
       finishOutput(process, wasStopped);
       if (wasStopped || (signal.name().isPresent() && leavesUndone())) {
         ExitCode stored =
@@ -236,7 +237,8 @@ public final class CommandRun {
       throws InterruptedException {
     // Stopping a command can take minutes, and without heartbeats it would look frozen meanwhile.
     Thread heartbeats =
-        new Thread(() -> registration.sendHeartbeats(process), "sync-diag-heartbeats");
+        new Thread(
+            () -> registration.sendHeartbeats(process, syncs::touch), "sync-diag-heartbeats");
     heartbeats.setDaemon(true);
     heartbeats.start();
     Optional<String> watched = settings.stopWhenEnded() ? settings.gatherId() : Optional.empty();
@@ -247,12 +249,13 @@ public final class CommandRun {
     return stop;
   }
 
-  private void endLeftoverSyncs(int code, Moment exit) throws InterruptedException {
+  private int verdictOn(int exitCode, Moment exit) {
+    // A script that ends with a pipe into head has not been signaled.
+    int code = ExitCodes.signalName(exitCode).equals(Optional.of("SIGPIPE")) ? 1 : exitCode;
     if (StopSignal.isRequest(code) || signal.explains(code, exit)) {
-      syncs.stop();
-    } else if (ExitCodes.isSignal(code)) {
-      syncs.kill();
+      return LeftoverSyncs.TERMINATED;
     }
+    return ExitCodes.isSignal(code) ? LeftoverSyncs.KILLED : LeftoverSyncs.CONTINUE;
   }
 
   /** Reads the rest of the output, after stopping the writers that a signal has left behind. */

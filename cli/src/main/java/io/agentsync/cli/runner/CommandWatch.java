@@ -1,74 +1,179 @@
 package io.agentsync.cli.runner;
 
+import static io.agentsync.cli.runner.LeftoverSyncs.AGENT;
+import static io.agentsync.cli.runner.LeftoverSyncs.COMMAND;
+import static io.agentsync.cli.runner.LeftoverSyncs.EXEC;
+import static io.agentsync.cli.runner.LeftoverSyncs.STORES;
+import static io.agentsync.cli.runner.LeftoverSyncs.VERDICT;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.internal.machine.Machine;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.model.AgentInfo;
-import io.agentsync.model.AgentStatus;
-import io.agentsync.model.Liveness;
+import java.io.File;
+import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.time.Instant;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/**
- * Kills a {@code sync} if both the {@code exec} and the command that it runs under are killed, so
- * that nobody is left to end it as one of the {@link LeftoverSyncs}.
- */
+/** The side of a {@code sync} in the protocol of {@link LeftoverSyncs}. */
 public final class CommandWatch {
 
   private static final long WATCH_MILLIS = 200;
-  private static final int KILLED = 137;
 
-  private CommandWatch() {}
+  /** A running {@code exec} touches its file with each heartbeat, and so more often than this. */
+  private static final long TOUCH_MILLIS = 15_000;
 
-  /** Begins to watch, and returns an action that ends the watch. */
-  public static Runnable start(Invocation call, AgentSynchronizer synchronizer) {
-    String[] parts =
-        call.variable(LeftoverSyncs.VARIABLE).orElse("").split(LeftoverSyncs.SEPARATOR, 3);
-    if (parts.length < 3 || parts[0].isEmpty()) {
-      return () -> {};
-    }
-    String agent = parts[2];
-    CountDownLatch done = new CountDownLatch(1);
-    Thread thread =
-        new Thread(
-            () -> {
-              if (awaitDeath(parts[0], synchronizer, agent, done)) {
-                call.messages()
-                    .printError(
-                        "the command of %s has died, so its sync ends too".formatted(agent));
-                Runtime.getRuntime().halt(KILLED);
-              }
-            },
-            "sync-diag-command");
-    thread.setDaemon(true);
-    thread.start();
-    return done::countDown;
+  private final Invocation call;
+  private final AgentSynchronizer synchronizer;
+  private final String agent;
+  private final RandomAccessFile file;
+  private String[] fields = {};
+
+  private CommandWatch(Invocation call, AgentSynchronizer synchronizer, String agent, File path)
+      throws IOException {
+    this.call = call;
+    this.synchronizer = synchronizer;
+    this.agent = agent;
+    this.file = new RandomAccessFile(path, "r");
   }
 
-  /** Returns whether the agent has died without an end that {@code exec} could record. */
-  private static boolean awaitDeath(
-      String exec, AgentSynchronizer synchronizer, String agent, CountDownLatch done) {
-    Instant registered = null;
-    try {
-      while (!done.await(WATCH_MILLIS, TimeUnit.MILLISECONDS)) {
-        if (!ProcessTable.isGone(exec)) {
-          continue;
+  /**
+   * Ties this process to the innermost command that runs its agent, if there is one. Does not
+   * return if a signal has already ended that command.
+   */
+  public static void start(Invocation call, AgentSynchronizer synchronizer, String agent) {
+    for (Map.Entry<String, String> variable :
+        new TreeMap<>(call.console().environment()).descendingMap().entrySet()) {
+      File path = new File(variable.getValue());
+      try {
+        if (variable.getKey().startsWith(LeftoverSyncs.VARIABLE)
+            && new CommandWatch(call, synchronizer, agent, path).begin(path)) {
+          return;
         }
-        AgentInfo info = CommandRegistration.read(synchronizer.registry(), agent).orElse(null);
-        if (info == null
-            || info.status() == AgentStatus.ERROR
-            || (registered != null && !registered.equals(info.registeredAt()))) {
-          return false;
-        }
-        if (info.liveness() == Liveness.DEAD) {
-          return true;
-        }
-        registered = info.registeredAt();
+      } catch (IOException e) {
+        // The command has exited, or this process has another temporary directory.
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
-    return false;
+  }
+
+  /** Returns whether the command runs the agent of this process. */
+  private boolean begin(File path) throws IOException, InterruptedException {
+    read();
+    if (!has(AGENT) || !fields[AGENT].equals(LeftoverSyncs.agentOf(call, agent)) || !isOwnStore()) {
+      file.close();
+      return false;
+    }
+    if (ProcessTable.isGone(fields[COMMAND])) {
+      await(VERDICT);
+    }
+    if (hasStartedAfterCommand(path)) {
+      file.close();
+      return true;
+    }
+    var unused = file.getChannel().lock(LeftoverSyncs.byteOf(Machine.pid()), 1, true);
+    if (obey()) {
+      Thread thread = new Thread(this::watch, "sync-diag-command");
+      thread.setDaemon(true);
+      thread.start();
+    }
+    return true;
+  }
+
+  private boolean isOwnStore() throws IOException, InterruptedException {
+    if (!await(STORES)) {
+      return false;
+    }
+    List<String> stores = fields[STORES].lines().toList();
+    return stores.contains(synchronizer.location())
+        || !Collections.disjoint(stores, LeftoverSyncs.identities(synchronizer));
+  }
+
+  /** What has outlived a command, such as a terminal multiplexer, may call sync at any time. */
+  private boolean hasStartedAfterCommand(File path) {
+    if (!has(VERDICT) && !ProcessTable.isGone(fields[COMMAND])) {
+      return false;
+    }
+    long ended = path.lastModified() + (has(VERDICT) ? 0 : TOUCH_MILLIS);
+    return ProcessHandle.current().info().startInstant().orElse(Instant.EPOCH).toEpochMilli()
+        > ended;
+  }
+
+  /** Never closes the file, because exec takes the end of the lock for the end of this process. */
+  private void watch() {
+    try {
+      do {
+        Thread.sleep(WATCH_MILLIS);
+      } while (obey());
+    } catch (IOException | InterruptedException e) {
+      // The lock still lets exec end this process.
+    }
+  }
+
+  /** Ends this process if the command's end calls for it. Returns whether to keep watching. */
+  private boolean obey() throws IOException {
+    // An exec ends after it has given its verdict, so the file has to be read last.
+    boolean areGone = ProcessTable.isGone(fields[EXEC]) && ProcessTable.isGone(fields[COMMAND]);
+    read();
+    if (has(VERDICT)) {
+      if (fields[VERDICT].equals(Integer.toString(LeftoverSyncs.TERMINATED))) {
+        System.exit(LeftoverSyncs.TERMINATED);
+      } else if (fields[VERDICT].equals(Integer.toString(LeftoverSyncs.KILLED))) {
+        Runtime.getRuntime().halt(LeftoverSyncs.KILLED);
+      }
+    } else if (areGone && !isHeldByAncestor()) {
+      call.messages()
+          .printError("the command of %s has died, so its sync ends too".formatted(agent));
+      Runtime.getRuntime().halt(LeftoverSyncs.KILLED);
+    }
+    return !has(VERDICT) && !areGone;
+  }
+
+  /** A daemon that the command has started may have registered the agent itself. */
+  private boolean isHeldByAncestor() {
+    String holder =
+        CommandRegistration.read(synchronizer.registry(), agent)
+            .flatMap(AgentInfo::process)
+            .orElse("");
+    return Stream.iterate(
+            ProcessHandle.current().parent(),
+            Optional::isPresent,
+            it -> it.flatMap(ProcessHandle::parent))
+        .flatMap(Optional::stream)
+        .anyMatch(it -> holder.equals("pid " + it.pid() + " on " + Machine.hostName()));
+  }
+
+  /** Waits for a field that exec is about to write, and returns whether the file has it. */
+  private boolean await(int field) throws IOException, InterruptedException {
+    long began = System.nanoTime();
+    boolean isComing = true;
+    while (!has(field)
+        && isComing
+        && System.nanoTime() - began < LeftoverSyncs.MAX_WAIT.toNanos()) {
+      Thread.sleep(LeftoverSyncs.POLL_MILLIS);
+      isComing = !ProcessTable.isGone(fields[EXEC]);
+      read();
+    }
+    return has(field);
+  }
+
+  private boolean has(int field) {
+    return fields.length > field + 1;
+  }
+
+  private void read() throws IOException {
+    byte[] bytes = new byte[(int) file.length()];
+    file.seek(0);
+    file.readFully(bytes);
+    fields = new String(bytes, UTF_8).split("\0", -1);
   }
 }

@@ -1,97 +1,208 @@
 package io.agentsync.cli.runner;
 
-import io.agentsync.cli.help.SubcommandGroup;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.internal.machine.Machine;
 import io.agentsync.internal.machine.ProcessProbe;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.machine.ProcessUsage;
-import io.agentsync.internal.machine.ProgramRoles;
+import io.agentsync.model.AgentSyncException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the calls of {@code sync} that a command has started, once a signal has ended that command.
+ * Ends an agent's own calls of {@code sync} once a signal has ended the command that started them.
  * Their arrivals would otherwise look alive to the next start of the team (SP-26).
  *
- * <p>{@code exec} finds them by a variable that they have inherited, and ends them before it frees
- * the agent's name. If {@code exec} has been killed too, the {@link CommandWatch} of each {@code
- * sync} notices that.
+ * <p>{@code exec} describes its command in a temporary file, whose path the command inherits. A
+ * {@code sync} that finds its own store, job and agent there locks one byte of the file, and then
+ * follows the file as a {@link CommandWatch}. When the command ends, {@code exec} appends its
+ * verdict, and then signals the holders of locks and waits for them. In that order, a {@code sync}
+ * that {@code exec} misses finds the verdict before it arrives.
+ *
+ * <p>The store cannot replace the file: it does not tell every stop from an exit, and a restart
+ * replaces the registration while an old {@code sync} may still be starting.
  */
-final class LeftoverSyncs {
+final class LeftoverSyncs implements AutoCloseable {
 
-  /** Holds the identity of {@code exec}, a random ID and the agent. A nested one overwrites it. */
-  static final String VARIABLE = "AGENT_SYNC_EXEC";
+  /** The time follows, so that the variables of nested commands sort from the outside in. */
+  static final String VARIABLE = "AGENT_SYNC_WATCH_";
 
-  static final String SEPARATOR = "#";
+  // The fields of the file, each of which ends with a null character.
+  static final int EXEC = 0;
+  static final int AGENT = 1;
+  static final int COMMAND = 2;
+  static final int STORES = 3;
+  static final int VERDICT = 4;
 
-  /** Long enough for a {@code sync} to withdraw, even if its JVM is still starting. */
-  private static final Duration TO_WITHDRAW = Duration.ofSeconds(5);
+  // A verdict is the exit code for the sync. Only SIGTERM withdraws its arrival.
+  static final int CONTINUE = 0;
+  static final int KILLED = 137;
+  static final int TERMINATED = 143;
 
-  private static final Duration TO_DIE = Duration.ofSeconds(2);
-  private static final long POLL_MILLIS = 20;
+  /** How long either side waits for the other, which may be suspended. */
+  static final Duration MAX_WAIT = Duration.ofSeconds(5);
 
-  private final String mark;
+  static final long POLL_MILLIS = 20;
 
-  /**
-   * Prepares for one command.
-   *
-   * @param isWorker a worker counts as dead without its {@code exec}, even if its command is
-   *     running
-   */
-  LeftoverSyncs(String agent, boolean isWorker) {
-    String exec = isWorker ? "" : ProcessTable.identity().orElse("");
-    this.mark =
-        String.join(SEPARATOR, exec, Long.toString(ThreadLocalRandom.current().nextLong()), agent);
+  private static final String FILE = "agent-sync-command-";
+
+  private final String variable = VARIABLE + System.currentTimeMillis();
+  private File file = new File("");
+  private @Nullable FileChannel channel;
+  private boolean mayBeNeeded;
+
+  /** Creates the file in the first directory that has room, before the command is started. */
+  void prepare(Invocation call, String agent, Map<String, String> environment) {
+    // An exec of an earlier release kills every sync that inherits this variable from it.
+    environment.remove("AGENT_SYNC_EXEC");
+    environment
+        .entrySet()
+        .removeIf(it -> it.getKey().startsWith(VARIABLE) && !new File(it.getValue()).exists());
+    for (String folder : List.of(TemporaryFiles.folder(call), "/tmp", "/dev/shm")) {
+      try {
+        file =
+            call.directory()
+                .resolve(folder)
+                .resolve(FILE + Long.toHexString(Machine.random()))
+                .toFile();
+        channel = FileChannel.open(file.toPath(), CREATE_NEW, WRITE);
+        // The command may switch to another user.
+        Files.setPosixFilePermissions(file.toPath(), PosixFilePermissions.fromString("rw-r--r--"));
+        if (append(ProcessTable.identity().orElse(""), agentOf(call, agent))) {
+          environment.put(variable, file.getAbsolutePath());
+          return;
+        }
+      } catch (IOException | InvalidPathException e) {
+        // The command has to run even if no directory will do.
+      }
+      close();
+    }
   }
 
-  /** Marks the environment of the command, before it is started. */
-  void mark(Map<String, String> environment) {
-    environment.put(VARIABLE, mark);
+  static String agentOf(Invocation call, String agent) {
+    return agent + " " + call.scope().job().orElse("");
   }
 
-  /** Has each {@code sync} withdraw its arrival. */
-  void stop() throws InterruptedException {
-    signal(ProcessHandle::destroy, TO_WITHDRAW);
-    kill();
+  /** Adds the command and the store. A directory has no identity until the start has created it. */
+  void started(Process command, AgentSynchronizer synchronizer) {
+    mayBeNeeded = true;
+    append(ProcessTable.identity(command.pid()).orElse(""));
+    append(synchronizer.location() + "\n" + String.join("\n", identities(synchronizer)));
   }
 
-  /** Kills each {@code sync}, so that its arrival stays for any surviving teammates. */
-  void kill() throws InterruptedException {
-    signal(ProcessHandle::destroyForcibly, TO_DIE);
+  static Set<String> identities(AgentSynchronizer synchronizer) {
+    try {
+      return synchronizer.admin().localAgents().identity().all();
+    } catch (AgentSyncException e) {
+      // The store is still recognized by its exact location.
+      return Set.of();
+    }
   }
 
-  private void signal(Consumer<ProcessHandle> send, Duration maxWait) throws InterruptedException {
+  /** Notes that the command is still running, which also keeps cleaners away from the file. */
+  void touch() {
+    var unused = file.setLastModified(System.currentTimeMillis());
+  }
+
+  /** Gives the verdict, and waits until the calls that it ends are gone. */
+  void end(int verdict) throws InterruptedException {
+    append(Integer.toString(verdict));
+    mayBeNeeded = verdict != CONTINUE;
+    if (verdict == TERMINATED) {
+      signal(ProcessHandle::destroy);
+    }
+    if (verdict != CONTINUE) {
+      signal(ProcessHandle::destroyForcibly);
+    }
+  }
+
+  private void signal(Consumer<ProcessHandle> send) throws InterruptedException {
     long began = System.nanoTime();
-    ProcessProbe probe = ProcessProbe.ofPlatform();
-    List<ProcessUsage> left = find(probe);
-    left.forEach(it -> ProcessHandle.of(it.pid()).ifPresent(send));
-    // An orphan that has ended may never be reaped, but it no longer shows its arguments.
-    while (left.stream().anyMatch(LeftoverSyncs::isSync)
-        && System.nanoTime() - began < maxWait.toNanos()) {
+    if (isLocked(0, Long.MAX_VALUE)) {
+      for (ProcessUsage process : inheritors()) {
+        // The handle is taken before the check, because it refuses a later process with its ID.
+        ProcessHandle.of(process.pid()).filter(it -> isLocked(byteOf(it.pid()), 1)).ifPresent(send);
+      }
+    }
+    while (isLocked(0, Long.MAX_VALUE) && System.nanoTime() - began < MAX_WAIT.toNanos()) {
       Thread.sleep(POLL_MILLIS);
     }
   }
 
-  private List<ProcessUsage> find(ProcessProbe probe) {
-    probe.refresh();
-    long since = probe.usage(Machine.pid()).map(ProcessUsage::started).orElse(0L);
-    return probe.inheritors(Set.of(VARIABLE + "=" + mark), since).stream()
-        .filter(LeftoverSyncs::isSync)
-        .toList();
+  /** Returns the byte that a process locks, which depends on its start time and namespace too. */
+  static long byteOf(long pid) {
+    return Integer.toUnsignedLong(ProcessTable.identity(pid).orElse("pid " + pid).hashCode());
   }
 
-  private static boolean isSync(ProcessUsage process) {
-    return ProgramRoles.argumentsOfTool(process).stream()
-        .map(word -> word.replaceFirst("^--([^=]*).*", "$1"))
-        .filter(
-            word -> Stream.of(SubcommandGroup.values()).anyMatch(it -> it.names().contains(word)))
-        .findFirst()
-        .equals(Optional.of("sync"));
+  private boolean isLocked(long position, long size) {
+    if (channel == null) {
+      return false;
+    }
+    try (FileLock lock = channel.tryLock(position, size, false)) {
+      return lock == null;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private List<ProcessUsage> inheritors() {
+    ProcessProbe probe = ProcessProbe.ofPlatform();
+    probe.refresh();
+    long since = probe.usage(Machine.pid()).map(ProcessUsage::started).orElse(0L);
+    return probe.inheritors(Set.of(variable + "=" + file.getAbsolutePath()), since);
+  }
+
+  private boolean append(String... fields) {
+    try {
+      return channel != null && channel.write(UTF_8.encode(String.join("\0", fields) + "\0")) > 0;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Deletes the file, unless one of the command's processes may be a sync that has yet to read. */
+  @Override
+  public void close() {
+    if (channel == null) {
+      return;
+    }
+    if (!mayBeNeeded || inheritors().isEmpty()) {
+      var unused = file.delete();
+    } else {
+      deleteOldFiles();
+    }
+    try {
+      channel.close();
+    } catch (IOException e) {
+      // Nothing is buffered.
+    }
+    channel = null;
+  }
+
+  private void deleteOldFiles() {
+    long yesterday = System.currentTimeMillis() - Duration.ofDays(1).toMillis();
+    File[] all = Objects.requireNonNull(file.getParentFile()).listFiles();
+    for (File other : Objects.requireNonNullElse(all, new File[0])) {
+      if (other.getName().startsWith(FILE) && other.lastModified() < yesterday) {
+        var unused = other.delete();
+      }
+    }
   }
 }

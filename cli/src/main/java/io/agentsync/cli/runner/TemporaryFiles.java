@@ -33,11 +33,14 @@ public final class TemporaryFiles {
     return create(call, folder -> Files.createTempDirectory(folder, prefix));
   }
 
+  static String folder(Invocation call) {
+    return call.variable("TMPDIR")
+        .filter(it -> !it.isEmpty())
+        .orElse(System.getProperty("java.io.tmpdir"));
+  }
+
   private static Path create(Invocation call, Creation creation) throws IOException {
-    String folder =
-        call.variable("TMPDIR")
-            .filter(it -> !it.isEmpty())
-            .orElse(System.getProperty("java.io.tmpdir"));
+    String folder = folder(call);
     try {
       return creation.in(call.directory().resolve(folder).toAbsolutePath());
     } catch (IOException e) {

@@ -141,7 +141,7 @@ class ExecWholeOutputTest {
         Map.of());
     Files.readString(done);
 
-    assertThat(temporary.toFile().listFiles(it -> it.isFile()))
+    assertThat(temporary.toFile().listFiles(it -> it.getName().contains("-result-")))
         .singleElement()
         .satisfies(kept -> assertThat(kept.length()).isBetween(1L, 32L << 20));
   }

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /** Recognizes {@code sync-diag} and well-known daemons. The arguments are not kept. */
-public final class ProgramRoles {
+final class ProgramRoles {
 
   private static final Set<String> DAEMONS =
       Set.of("ssh-agent", "gpg-agent", "dirmngr", "keyboxd", "dbus-daemon", "adb", "sccache");
@@ -32,39 +32,18 @@ public final class ProgramRoles {
   }
 
   private static Role ofJava(List<String> words) {
-    int first = firstOfTool(words);
-    if (first > 0) {
-      return ofTool(words.subList(first, words.size()));
-    }
-    boolean daemon =
-        words.stream().anyMatch(word -> JAVA_DAEMONS.stream().anyMatch(word::endsWith));
-    return daemon ? Role.DAEMON : Role.WORKER;
-  }
-
-  /**
-   * Returns the index of the tool's first argument in a JVM's command line; 0 for other programs.
-   */
-  private static int firstOfTool(List<String> words) {
     for (int i = 0; i < words.size(); i++) {
       String word = words.get(i);
       // An agent may have the tool's jar on its class path, too.
       boolean jar =
           i > 0 && words.get(i - 1).equals("-jar") && fileName(word).equals("sync-diag.jar");
       if (jar || word.startsWith("io.agentsync.cli.")) {
-        return i + 1;
+        return ofTool(words.subList(i + 1, words.size()));
+      } else if (JAVA_DAEMONS.stream().anyMatch(word::endsWith)) {
+        return Role.DAEMON;
       }
     }
-    return 0;
-  }
-
-  /** Returns the arguments of {@code sync-diag} or its launcher; none for any other process. */
-  public static List<String> argumentsOfTool(ProcessUsage process) {
-    if (!process.role().isTool()) {
-      return List.of();
-    }
-    List<String> words = ProcessTable.arguments(process.pid());
-    return words.subList(
-        Math.min(words.size(), isLauncher(words) ? 2 : firstOfTool(words)), words.size());
+    return Role.WORKER;
   }
 
   private static Role ofTool(List<String> words) {

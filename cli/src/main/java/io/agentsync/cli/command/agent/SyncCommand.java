@@ -72,8 +72,14 @@ public final class SyncCommand extends Subcommand<ExitCode> {
   public ExitCode call() {
     String agent = call.agent(arrival.agent);
     SyncOptions options = arrival.recordingRejection(call, id, this::options);
-    try (AgentSynchronizer synchronizer = call.store().openOrCreate();
-        ExitDelay unused = new ExitDelay()) {
+    try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
+      CommandWatch.start(call, synchronizer, agent);
+      return arrive(synchronizer, agent, options);
+    }
+  }
+
+  private ExitCode arrive(AgentSynchronizer synchronizer, String agent, SyncOptions options) {
+    try (ExitDelay unused = new ExitDelay()) {
       synchronizer.admin().localAgents().recordArrivalsOf(agent);
       Supplier<SyncResult> meet = () -> meet(synchronizer, agent, options);
       AtomicReference<Desertion> givenUp = new AtomicReference<>();
@@ -100,7 +106,6 @@ public final class SyncCommand extends Subcommand<ExitCode> {
   }
 
   private SyncResult meet(AgentSynchronizer synchronizer, String agent, SyncOptions options) {
-    Runnable endWatch = CommandWatch.start(call, synchronizer);
     try (WaitingNotice unused = WaitingNotice.start(call, synchronizer, id);
         MissedWarning warning = MissedWarning.start(call, synchronizer.admin(), id, agent)) {
       SyncResult result =
@@ -113,8 +118,6 @@ public final class SyncCommand extends Subcommand<ExitCode> {
       // Only a test that runs the tool within its process interrupts this thread.
       Thread.currentThread().interrupt();
       throw new CommandException(ExitCode.INTERRUPTED, "interrupted while waiting at " + id);
-    } finally {
-      endWatch.run();
     }
   }
 
