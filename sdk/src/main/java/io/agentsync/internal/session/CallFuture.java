@@ -185,6 +185,8 @@ public class CallFuture<T> extends AwaitedFuture<T> {
 
   /** Publishes this settled future on the calling thread only if that runs no stage. */
   final void publishWithoutStages() {
+    // A thread that asked may have completed this future before it was settled.
+    react();
     if (!super.isDone() && !publishIfNoStages()) {
       publishInPool(UnaryOperator.identity());
     }

@@ -94,6 +94,19 @@ class AwaitedFutureTest {
   }
 
   @Test
+  void theLibraryReactsEvenIfAQuestionHasCompletedTheFutureFirst() {
+    CallFuture<String> call = new CallFuture<>();
+    CompletableFuture<String> reaction = CallFuture.beforeStages(call).toCompletableFuture();
+    call.decide(CallFuture.Outcome.of("done"));
+    assertThat(call).isDone();
+
+    call.wakeBlocked();
+    call.publishWithoutStages();
+
+    assertThat(reaction).isCompletedWithValue("done");
+  }
+
+  @Test
   void aCanceledRecoveryDoesNotRetry() {
     CompletableFuture<String> recovery =
         future.exceptionallyCompose(any -> fail("The arrival was retried."));
