@@ -377,7 +377,6 @@
             <!-- The tests must not use the developer's stores, caches or settings. TestHomeTest checks this. -->
             <excludedEnvironmentVariables>
               <name>AGENT_SYNC_AGENT</name>
-              <name>AGENT_SYNC_EXEC</name>
               <name>AGENT_SYNC_JOB</name>
               <name>AGENT_SYNC_RESUMED</name>
               <name>AGENT_SYNC_RUN</name>

@@ -4,6 +4,7 @@ import static io.agentsync.cli.runner.LeftoverSyncs.AGENT;
 import static io.agentsync.cli.runner.LeftoverSyncs.COMMAND;
 import static io.agentsync.cli.runner.LeftoverSyncs.EXEC;
 import static io.agentsync.cli.runner.LeftoverSyncs.STORES;
+import static io.agentsync.cli.runner.LeftoverSyncs.SURVIVORS;
 import static io.agentsync.cli.runner.LeftoverSyncs.VERDICT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -12,6 +13,7 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.internal.machine.Machine;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Liveness;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -36,6 +38,7 @@ public final class CommandWatch {
   private final String agent;
   private final RandomAccessFile file;
   private String[] fields = {};
+  private boolean watching;
 
   private CommandWatch(Invocation call, AgentSynchronizer synchronizer, String agent, File path)
       throws IOException {
@@ -82,6 +85,7 @@ public final class CommandWatch {
     }
     var unused = file.getChannel().lock(LeftoverSyncs.byteOf(Machine.pid()), 1, true);
     if (obey()) {
+      watching = true;
       Thread thread = new Thread(this::watch, "sync-diag-command");
       thread.setDaemon(true);
       thread.start();
@@ -100,12 +104,25 @@ public final class CommandWatch {
 
   /** What has outlived a command, such as a terminal multiplexer, may call sync at any time. */
   private boolean hasStartedAfterCommand(File path) {
-    if (!has(VERDICT) && !ProcessTable.isGone(fields[COMMAND])) {
+    if (has(VERDICT)) {
+      return fields[SURVIVORS].lines().noneMatch(ProcessTable.identity().orElse("")::equals);
+    }
+    if (!ProcessTable.isGone(fields[COMMAND]) || isOrphan(path)) {
       return false;
     }
-    long ended = path.lastModified() + (has(VERDICT) ? 0 : TOUCH_MILLIS);
-    return ProcessHandle.current().info().startInstant().orElse(Instant.EPOCH).toEpochMilli()
-        > ended;
+    // Nobody has noted when the command died. If the agent is back, this may be its new sync.
+    Instant started = ProcessHandle.current().info().startInstant().orElse(Instant.EPOCH);
+    return started.toEpochMilli() > path.lastModified() + TOUCH_MILLIS
+        || CommandRegistration.read(synchronizer.registry(), agent)
+            .filter(it -> it.liveness() == Liveness.DEAD)
+            .isEmpty();
+  }
+
+  /** Returns whether the process that has started this one has died, as the command has. */
+  private static boolean isOrphan(File path) {
+    return ProcessHandle.current().parent().stream()
+        .flatMap(it -> ProcessTable.environment(it.pid()).stream())
+        .noneMatch(it -> it.endsWith("=" + path));
   }
 
   /** Never closes the file, because exec takes the end of the lock for the end of this process. */
@@ -124,18 +141,26 @@ public final class CommandWatch {
     // An exec ends after it has given its verdict, so the file has to be read last.
     boolean areGone = ProcessTable.isGone(fields[EXEC]) && ProcessTable.isGone(fields[COMMAND]);
     read();
-    if (has(VERDICT)) {
-      if (fields[VERDICT].equals(Integer.toString(LeftoverSyncs.TERMINATED))) {
-        System.exit(LeftoverSyncs.TERMINATED);
-      } else if (fields[VERDICT].equals(Integer.toString(LeftoverSyncs.KILLED))) {
-        Runtime.getRuntime().halt(LeftoverSyncs.KILLED);
-      }
-    } else if (areGone && !isHeldByAncestor()) {
-      call.messages()
-          .printError("the command of %s has died, so its sync ends too".formatted(agent));
+    if (hasVerdict(LeftoverSyncs.TERMINATED)) {
+      explainEnd("was stopped");
+      System.exit(LeftoverSyncs.TERMINATED);
+    } else if (has(VERDICT) ? hasVerdict(LeftoverSyncs.KILLED) : areGone && !isHeldByAncestor()) {
+      explainEnd("has died");
       Runtime.getRuntime().halt(LeftoverSyncs.KILLED);
     }
     return !has(VERDICT) && !areGone;
+  }
+
+  private boolean hasVerdict(int verdict) {
+    return has(VERDICT) && fields[VERDICT].equals(Integer.toString(verdict));
+  }
+
+  /** A sync that is waiting gets a signal along with a verdict, and then needs no explanation. */
+  private void explainEnd(String how) {
+    if (!watching || !has(VERDICT)) {
+      call.messages()
+          .printError("the command of %s %s, so its sync ends too".formatted(agent, how));
+    }
   }
 
   /** A daemon that the command has started may have registered the agent itself. */

@@ -15,8 +15,11 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code exec} describes its command in a temporary file, whose path the command inherits. A
  * {@code sync} that finds its own store, job and agent there locks one byte of the file, and then
  * follows the file as a {@link CommandWatch}. When the command ends, {@code exec} appends its
- * verdict, and then signals the holders of locks and waits for them. In that order, a {@code sync}
- * that {@code exec} misses finds the verdict before it arrives.
+ * surviving processes and its verdict, and then signals the holders of locks and waits for them. In
+ * that order, a {@code sync} that {@code exec} misses finds the verdict before it arrives.
  *
  * <p>The store cannot replace the file: it does not tell every stop from an exit, and a restart
  * replaces the registration while an old {@code sync} may still be starting.
@@ -49,7 +53,8 @@ final class LeftoverSyncs implements AutoCloseable {
   static final int AGENT = 1;
   static final int COMMAND = 2;
   static final int STORES = 3;
-  static final int VERDICT = 4;
+  static final int SURVIVORS = 4;
+  static final int VERDICT = 5;
 
   // A verdict is the exit code for the sync. Only SIGTERM withdraws its arrival.
   static final int CONTINUE = 0;
@@ -67,9 +72,15 @@ final class LeftoverSyncs implements AutoCloseable {
   private File file = new File("");
   private @Nullable FileChannel channel;
   private boolean mayBeNeeded;
+  private boolean hasDeletedOldFiles;
 
-  /** Creates the file in the first directory that has room, before the command is started. */
-  void prepare(Invocation call, String agent, Map<String, String> environment) {
+  /**
+   * Creates the file in the first directory that has room, before the command is started.
+   *
+   * @param isWorker a worker's registration ends with its {@code exec}, so the later end of its
+   *     command proves no kill
+   */
+  void prepare(Invocation call, String agent, boolean isWorker, Map<String, String> environment) {
     // An exec of an earlier release kills every sync that inherits this variable from it.
     environment.remove("AGENT_SYNC_EXEC");
     environment
@@ -85,7 +96,8 @@ final class LeftoverSyncs implements AutoCloseable {
         channel = FileChannel.open(file.toPath(), CREATE_NEW, WRITE);
         // The command may switch to another user.
         Files.setPosixFilePermissions(file.toPath(), PosixFilePermissions.fromString("rw-r--r--"));
-        if (append(ProcessTable.identity().orElse(""), agentOf(call, agent))) {
+        String exec = isWorker ? "" : ProcessTable.identity().orElse("");
+        if (append(exec, agentOf(call, agent))) {
           environment.put(variable, file.getAbsolutePath());
           return;
         }
@@ -119,11 +131,18 @@ final class LeftoverSyncs implements AutoCloseable {
   /** Notes that the command is still running, which also keeps cleaners away from the file. */
   void touch() {
     var unused = file.setLastModified(System.currentTimeMillis());
+    // A killed exec leaves its file behind. Only a long command has the time to look for those.
+    deleteOldFiles();
   }
 
   /** Gives the verdict, and waits until the calls that it ends are gone. */
   void end(int verdict) throws InterruptedException {
-    append(Integer.toString(verdict));
+    List<ProcessUsage> survivors = verdict == CONTINUE ? List.of() : inheritors();
+    append(
+        survivors.stream()
+            .flatMap(it -> ProcessTable.identity(it.pid()).stream())
+            .collect(Collectors.joining("\n")),
+        Integer.toString(verdict));
     mayBeNeeded = verdict != CONTINUE;
     if (verdict == TERMINATED) {
       signal(ProcessHandle::destroy);
@@ -197,12 +216,21 @@ final class LeftoverSyncs implements AutoCloseable {
   }
 
   private void deleteOldFiles() {
+    if (hasDeletedOldFiles || channel == null) {
+      return;
+    }
+    hasDeletedOldFiles = true;
     long yesterday = System.currentTimeMillis() - Duration.ofDays(1).toMillis();
-    File[] all = Objects.requireNonNull(file.getParentFile()).listFiles();
-    for (File other : Objects.requireNonNullElse(all, new File[0])) {
-      if (other.getName().startsWith(FILE) && other.lastModified() < yesterday) {
-        var unused = other.delete();
+    // The directory may have too many entries for a list.
+    try (DirectoryStream<Path> all =
+        Files.newDirectoryStream(Objects.requireNonNull(file.toPath().getParent()), FILE + "*")) {
+      for (Path other : all) {
+        if (other.toFile().lastModified() < yesterday) {
+          var unused = other.toFile().delete();
+        }
       }
+    } catch (IOException | DirectoryIteratorException e) {
+      // The next exec tries again.
     }
   }
 }

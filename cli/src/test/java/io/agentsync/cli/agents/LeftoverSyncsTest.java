@@ -134,11 +134,9 @@ class LeftoverSyncsTest {
     assertThat(arrived()).containsExactly("a");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"", "--deliver-to g"})
-  void sp26_ifExecIsKilledToo_theSyncEndsByItself(String options) throws Exception {
-    Run run = start(options, "", "exec " + SYNC);
-    awaitArrival("store", Optional.empty());
+  @Test
+  void sp26_ifExecIsKilledToo_theSyncEndsByItself() throws Exception {
+    Run run = startWaiting("exec " + SYNC);
 
     run.end(End.KILL_BOTH);
     awaitEnd(run.background());
@@ -293,12 +291,33 @@ class LeftoverSyncsTest {
   void sp26_aSyncThatASurvivorStartsAfterTheStopArrives() throws Exception {
     Run run = start("", "", GATE + SYNC + "; :");
     run.end(End.STOP_EXEC);
-    // Linux reports a start time up to a second early.
-    Thread.sleep(1100);
 
     openGate();
 
     awaitArrival("store", Optional.empty());
+    assertLivesOn(run);
+  }
+
+  @Test
+  void sp26_aSyncThatASurvivorStartsForARestartedAgentArrives() throws Exception {
+    Run run = start("", "", GATE + SYNC + "; :");
+    awaitRegistration(run);
+    run.end(End.KILL_BOTH);
+    awaitRegistration(start("", "", "exec sleep 600"));
+
+    openGate();
+    awaitArrival("store", Optional.empty());
+
+    assertLivesOn(run);
+  }
+
+  @Test
+  void sp26_aWorkersSyncOutlivesItsScript_ifItsExecWasKilledBefore() throws Exception {
+    Run run = start("--deliver-to g", "", "exec " + SYNC);
+    awaitArrival("store", Optional.empty());
+
+    run.end(End.KILL_BOTH);
+
     assertLivesOn(run);
   }
 
