@@ -424,6 +424,17 @@ public final class AgentFacts implements Facts.Registry {
         List.of());
   }
 
+  /**
+   * Returns the last sign of life in a registration: its last record, or a later heartbeat if the
+   * store still has the session that noted it.
+   */
+  public Moment lastSign(String id, RegistrationPeriod period) {
+    Registration held = period.last();
+    Moment recorded = period.changes().get(period.changes().size() - 1).at();
+    Moment heartbeat = statuses.of(id, held).lastSeen(held);
+    return recorded.elapsedUntil(heartbeat).isZero() ? recorded : heartbeat;
+  }
+
   /** Returns how often an agent has crashed, if it ever has. */
   public Optional<Crashes> crashes(String id) {
     // An exception that has ended its process is among the exits too.

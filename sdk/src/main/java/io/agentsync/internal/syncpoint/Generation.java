@@ -256,6 +256,11 @@ public abstract sealed class Generation permits Barrier, Gather {
     return excuses.values().stream().filter(excuse -> absent.contains(excuse.agent())).toList();
   }
 
+  /** Returns all excuses that have had an effect, even if their agents have arrived since. */
+  public Collection<Excuse> allExcuses() {
+    return Collections.unmodifiableCollection(excuses.values());
+  }
+
   /** Returns the extensions by operators, which omits the renewals of a lead (G-16). */
   public List<Extend> extensions() {
     return Collections.unmodifiableList(extensions);
