@@ -66,7 +66,7 @@ record JobSettler(TimeSource time, Audience audience) implements JobCache.Settle
     }
     JobList list = new JobSummaryReader(job, at, reader()).read(Instant.MIN);
     Optional<JobSummary> summary = list.jobs().stream().findFirst();
-    Optional<List<CountedWait>> counts = inspector.statistics(job).countsOfSettledJob();
+    Optional<SettledJob.Counts> counts = inspector.statistics(job).countsOfSettledJob();
     if (counts.isEmpty()
         || !list.problems().isEmpty()
         || summary.filter(it -> it.ended().isEmpty()).isPresent()) {
@@ -74,11 +74,11 @@ record JobSettler(TimeSource time, Audience audience) implements JobCache.Settle
     }
     return Optional.of(
         SettledJob.of(
-            new SettledJob.Outline(summary, isFlawless(summary, found, counts.get())),
+            new SettledJob.Outline(summary, isFlawless(summary, found, counts.get().waits())),
             new SettledJob.Waits(found.waits()),
             new SettledJob.Diagnosed(found.diagnoses()),
             new SettledJob.Troubles(found.causes(), found.agents(), found.lastFailedRuns()),
-            new SettledJob.Counts(counts.get()),
+            counts.get(),
             LaterSuccesses.in(job)));
   }
 

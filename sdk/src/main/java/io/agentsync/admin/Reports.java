@@ -26,6 +26,7 @@ import io.agentsync.model.report.WaitRepair;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.Whereabouts;
 import io.agentsync.model.text.Scope;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -136,6 +137,11 @@ public final class Reports {
 
   public WaitHistory statistics() {
     return inspector.statistics(index()).take();
+  }
+
+  /** Also says where the time has gone, and leaves out the waits that have ended before a time. */
+  public WaitHistory statisticsWithCosts(Instant since) {
+    return inspector.statistics(index()).takeWithCosts(since);
   }
 
   public WaitHistory timeline(Optional<String> syncId) {

@@ -75,6 +75,7 @@ final class OverviewCommand extends Subcommand<ExitCode> {
                   : Optional.empty(),
               false,
               points,
+              Optional.empty(),
               call);
       call.answers().print(new OverviewReport(stats, list, progress));
       return new ListFooter(call, list, List.of(), survey.standstill())

@@ -61,12 +61,22 @@ import picocli.CommandLine.Option;
         With jobs, they then show each stage's runs, failures and usual time, the errors by
         reason, and the agents that are dead or were waited for longest. -v adds the figures below.
 
-        Otherwise, they show how generations ended, which agent costs the most waiting time,
-        and which workers fail most, with their most common errors. A gather that only met its
-        minimum counts as PARTIAL, not as a success. Names are shown without their job or run, and
-        the later tables group agents by role if there are too many to name. A total is
-        summed over all waiting agents: 7 agents that wait for 3s make 21s. -v adds the journals
-        and the durability of the store, and names the causes as JSON does.
+        Otherwise, they show how generations ended, whom the agents waited for and where, and which
+        workers fail most, with their most common errors. A gather that only met its minimum counts
+        as PARTIAL, not as a success. Names are shown without their job or run, and agents are
+        grouped by role if there are too many to name. -v adds the causes of all failures as JSON
+        names them, the journals and the durability of the store.
+
+        Each second that an agent has waited is charged, in equal shares, to the agents that were
+        still missing, so 7 agents that wait for 3s make 21s. An agent that was waited for may
+        itself have been waiting elsewhere. A failed wait is charged to the root of its cause, and a
+        quorum to the agents that met it. A killed agent waits until its last recorded sign of life.
+        If no record shows its death, it counts as waiting until the end or the deadline. At a
+        gather, a worker costs the time that it has taken after all others.
+
+        A long wait is listed if it failed, if an operator repaired it, or if it took at least 5s
+        and ten times the median at its sync point. The five longest are shown.
+
         With -o nagios, `stats` always runs the health check and uses the Nagios exit codes.
         """)
 final class StatsCommand extends Subcommand<Object> {
@@ -121,6 +131,15 @@ final class StatsCommand extends Subcommand<Object> {
               + " reported once. Implies --check.")
   boolean changes;
 
+  @Option(
+      names = "--since",
+      paramLabel = "DURATION",
+      converter = DurationConverter.class,
+      description =
+          "Count only the waits, jobs and crashes that have ended within DURATION. What is wrong"
+              + " now is always shown. Not for the check, Nagios or Prometheus.")
+  Optional<Duration> since = Optional.empty();
+
   StatsCommand(Invocation call) {
     super(call);
   }
@@ -129,18 +148,21 @@ final class StatsCommand extends Subcommand<Object> {
   @Override
   public Object call() {
     Names.requireAll("agent ID", required);
+    boolean checks =
+        check
+            || changes
+            || warnAfter.isPresent()
+            || failAfter.isPresent()
+            || forgetAfter.isPresent()
+            || !required.isEmpty()
+            || call.format() == Format.NAGIOS;
+    refusePeriod(checks);
     if (changes) {
       return ChangesCheck.run(call, health());
     }
     if (call.format() == Format.NAGIOS) {
       return nagios();
     }
-    boolean checks =
-        check
-            || warnAfter.isPresent()
-            || failAfter.isPresent()
-            || forgetAfter.isPresent()
-            || !required.isEmpty();
     try (AgentSynchronizer synchronizer = checks ? openForCheck() : call.store().openForReport()) {
       Reports reports = synchronizer.admin().reports().inOnePass();
       boolean needsStore = checks || call.format() == Format.PROMETHEUS;
@@ -159,7 +181,15 @@ final class StatsCommand extends Subcommand<Object> {
       List<WaitStatus> points = survey.points();
       StatsReport report =
           report(
-              synchronizer, reports, agents, survey.explanations(), verdict, checks, points, call);
+              synchronizer,
+              reports,
+              agents,
+              survey.explanations(),
+              verdict,
+              checks,
+              points,
+              since,
+              call);
       List<HealthProblem> unhealthy = report.unhealthy().orElse(List.of());
       if (checks && call.quiet() && call.forPeople()) {
         printUnhealthy(synchronizer.location(), unhealthy, points);
@@ -174,6 +204,19 @@ final class StatsCommand extends Subcommand<Object> {
       }
       ExitCode code = call.messages().printProblems(report.problems());
       return code == ExitCode.DONE && !unhealthy.isEmpty() ? ExitCode.FINDINGS : code;
+    }
+  }
+
+  private void refusePeriod(boolean checks) {
+    if (since.isPresent() && checks) {
+      throw new CommandException(
+          ExitCode.USAGE,
+          "--since cannot be used with the check, which judges what is wrong now. Leave it out, or use --forget-after to let old failures expire");
+    }
+    if (since.isPresent() && call.format() == Format.PROMETHEUS) {
+      throw new CommandException(
+          ExitCode.USAGE,
+          "--since cannot be used with -o prometheus, whose figures cover the whole history. Leave it out, and choose the period in your query");
     }
   }
 
@@ -265,7 +308,7 @@ final class StatsCommand extends Subcommand<Object> {
     return new AgentRoles(synchronizer.admin().roles(AgentRoles.namedIn(statistics)));
   }
 
-  /** Counts everything in the store. */
+  /** Counts everything in the store, or what has ended within a period. */
   static StatsReport report(
       AgentSynchronizer synchronizer,
       Reports reports,
@@ -274,14 +317,19 @@ final class StatsCommand extends Subcommand<Object> {
       Optional<Health> verdict,
       boolean checks,
       List<WaitStatus> points,
+      Optional<Duration> period,
       Invocation call) {
-    WaitHistory history = reports.statistics();
+    Instant from = period.map(call.now()::minus).orElse(Instant.MIN);
+    boolean showsFigures =
+        call.format() != Format.PROMETHEUS && !(checks && call.quiet() && call.forPeople());
+    WaitHistory history = showsFigures ? reports.statisticsWithCosts(from) : reports.statistics();
     SyncStatistics generations = history.statistics();
     Set<Problem> problems = new LinkedHashSet<>(generations.problems());
     problems.addAll(agents.problems());
     return new StatsReport(
         synchronizer.location(),
         call.now(),
+        period,
         history,
         agents,
         call.forPeople()
@@ -296,7 +344,7 @@ final class StatsCommand extends Subcommand<Object> {
         checks,
         points,
         call.forPeople() && !(checks && call.quiet())
-            ? jobs(synchronizer, reports, history)
+            ? jobs(synchronizer, reports, history, from)
             : List.of(),
         // The teams of finished jobs are too many to read.
         reports.crashes(
@@ -307,10 +355,10 @@ final class StatsCommand extends Subcommand<Object> {
   }
 
   private static List<JobSummary> jobs(
-      AgentSynchronizer synchronizer, Reports pass, WaitHistory history) {
+      AgentSynchronizer synchronizer, Reports pass, WaitHistory history, Instant from) {
     return history.byWait().keySet().stream().noneMatch(it -> it.scope().isJob())
         ? List.of()
-        : synchronizer.admin().jobs(pass).since(Instant.MIN).jobs().stream()
+        : synchronizer.admin().jobs(pass).since(from).jobs().stream()
             .filter(it -> it.scope().isJob())
             .toList();
   }

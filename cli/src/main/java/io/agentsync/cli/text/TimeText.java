@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
 /** Formats times for people. */
@@ -21,6 +22,14 @@ public final class TimeText {
   /** Returns a date and time in UTC, such as {@code Mar 5 14:02:11}. */
   public static String date(Instant time) {
     return Dates.FORMAT.format(time);
+  }
+
+  /** Returns the time of day in UTC, with the date unless it is today. */
+  public static String timeOfDay(Instant time, Instant now) {
+    String full = date(time);
+    return time.truncatedTo(ChronoUnit.DAYS).equals(now.truncatedTo(ChronoUnit.DAYS))
+        ? full.substring(full.lastIndexOf(' ') + 1)
+        : full;
   }
 
   /** Returns the time since an event, such as {@code 12s ago}. */

@@ -25,6 +25,7 @@ import java.util.TreeMap;
  * What one generation contributes to the {@link Statistics}.
  *
  * @param began the first arrival, or else the end
+ * @param ended when the wait was over
  * @param waited the time from the first arrival to the end
  * @param openSince the first arrival, if agents are still waiting
  * @param partial whether it is a gather that has met only its minimum
@@ -36,6 +37,7 @@ public record CountedGeneration(
     SyncState state,
     Optional<SyncOutcome> outcome,
     Optional<Instant> began,
+    Optional<Instant> ended,
     Optional<Duration> waited,
     Optional<Instant> openSince,
     Optional<Straggler> straggler,
@@ -66,6 +68,7 @@ public record CountedGeneration(
         generation.state(),
         end.map(End::outcome),
         began.or(() -> end.map(End::at)).map(Moment::wall),
+        end.map(End::due),
         end.flatMap(it -> began.map(first -> first.elapsedUntil(it.at()))),
         // A gather stays open after its leads have gone, but then no one is waiting.
         began.filter(any -> end.isEmpty() && !generation.claims().isEmpty()).map(Moment::wall),

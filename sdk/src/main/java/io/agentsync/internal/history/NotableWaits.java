@@ -35,7 +35,7 @@ public final class NotableWaits {
         || generation.end().flatMap(End::actor).filter(NotableWaits::isOperator).isPresent();
   }
 
-  private static boolean isOperator(String actor) {
+  public static boolean isOperator(String actor) {
     return !actor.equals(End.BY_LIBRARY) && !actor.equals(End.BY_CLEANUP);
   }
 

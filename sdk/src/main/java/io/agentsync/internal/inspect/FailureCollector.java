@@ -104,6 +104,11 @@ final class FailureCollector {
     }
   }
 
+  /** Returns the failure of a generation that has been added, until {@link #take}. */
+  Optional<WaitHistory.Failed> of(Generation generation) {
+    return Optional.ofNullable(failures.get(generation.nonce()));
+  }
+
   /** Returns the failures that have been added since the last call. */
   List<WaitHistory.Failed> take() {
     List<WaitHistory.Failed> taken = List.copyOf(failures.values());

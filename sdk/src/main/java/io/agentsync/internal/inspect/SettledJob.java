@@ -2,6 +2,7 @@ package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.codec.CompactCodec;
 import io.agentsync.model.report.AgentTrouble;
+import io.agentsync.model.report.ChargedWait;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.JobSummary;
 import io.agentsync.model.report.WaitDiagnosis;
@@ -38,7 +39,7 @@ public final class SettledJob {
       List<Explanation> causes, List<AgentTrouble> agents, Map<String, Instant> lastFailedRuns) {}
 
   /** The part for the statistics. */
-  public record Counts(List<CountedWait> waits) {}
+  public record Counts(List<CountedWait> waits, List<ChargedWait> charged) {}
 
   /** When each wait and each agent last succeeded, by its name without the job's ID. */
   public record Successes(Map<String, Instant> waits, Map<String, Instant> agents) {}
@@ -76,8 +77,8 @@ public final class SettledJob {
     return CompactCodec.decode(bytes, 3, Troubles.class);
   }
 
-  List<CountedWait> counts() {
-    return CompactCodec.decode(bytes, 4, Counts.class).waits();
+  Counts counts() {
+    return CompactCodec.decode(bytes, 4, Counts.class);
   }
 
   public Successes successes() {

@@ -2,6 +2,7 @@ package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.history.CostTally;
 import io.agentsync.internal.history.CountedGeneration;
 import io.agentsync.internal.history.Statistics;
 import io.agentsync.internal.syncpoint.End;
@@ -15,13 +16,17 @@ import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore.Life;
+import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.journal.Space;
 import io.agentsync.model.GenerationTimes;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreHealth;
+import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.ChargedWait;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.WaitCosts;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitHistory.Timed;
 import io.agentsync.model.report.WaitStatus.Standing;
@@ -36,7 +41,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the statistics and the timeline of some spaces from all their journals, archived ones
@@ -48,19 +56,29 @@ public final class StatisticsCollector {
   private static final int MOST_GENERATIONS = 500;
 
   private final StoreView store;
+  private final TimeSource time;
   private final List<Space> spaces;
   private final JobIndex jobs;
   private final FailureCollector failures;
   private final Statistics statistics = new Statistics();
   private final List<Problem> problems = new ArrayList<>();
   private final List<WaitHistory.Failed> failed = new ArrayList<>();
+  private Optional<ChargeCollector> charges = Optional.empty();
+  private Consumer<ChargedWait> charged = wait -> {};
+  private Instant since = Instant.MIN;
+  private @Nullable Map<String, SessionInfo> sessions;
   private long journals;
   private long archivedJournals;
   private long historyBytes;
   private long tombstones;
 
   StatisticsCollector(
-      StoreView store, List<Space> spaces, JobIndex jobs, FailureCollector failures) {
+      StoreView store,
+      TimeSource time,
+      List<Space> spaces,
+      JobIndex jobs,
+      FailureCollector failures) {
+    this.time = time;
     this.jobs = jobs;
     this.store = store;
     this.spaces = spaces;
@@ -70,25 +88,68 @@ public final class StatisticsCollector {
   /** Reads all journals. */
   public WaitHistory take() {
     forEach(id -> true, false, this::add);
-    return history(List.of());
+    return history(WaitCosts.NONE, List.of());
+  }
+
+  /** Reads all journals, and charges the waits that are open or have ended since a time. */
+  public WaitHistory takeWithCosts(Instant from) {
+    since = from;
+    CostTally tally = new CostTally(from);
+    WaiterLives lives = charge(tally::add, false, this::add);
+    WaitCosts costs = tally.result();
+    return history(
+        new WaitCosts(
+            costs.byAgent(),
+            costs.syncPoints(),
+            costs.costliest(),
+            lives.withCrashes(costs.longest())),
+        List.of());
+  }
+
+  private WaiterLives charge(
+      Consumer<ChargedWait> results, boolean timed, Consumer<CountedWait> each) {
+    WaiterLives lives = new WaiterLives(store, time, this::sessions);
+    ChargeCollector collector = new ChargeCollector(lives, time.now(), results);
+    charges = Optional.of(collector);
+    charged = results;
+    forEach(id -> true, timed, each);
+    collector.finish();
+    return lives;
+  }
+
+  private Map<String, SessionInfo> sessions() {
+    if (sessions == null) {
+      sessions =
+          store.sessions().stream().collect(Collectors.toMap(SessionInfo::id, Function.identity()));
+    }
+    return sessions;
   }
 
   /** Returns what the waits of a job contribute; empty unless that is all there is to count. */
-  public Optional<List<CountedWait>> countsOfSettledJob() {
+  public Optional<SettledJob.Counts> countsOfSettledJob() {
     List<CountedWait> waits = new ArrayList<>();
-    forEach(id -> true, true, waits::add);
-    return Optional.of(waits)
-        .filter(
-            all -> problems.isEmpty() && all.stream().noneMatch(it -> it.generations().isEmpty()));
+    List<ChargedWait> costs = new ArrayList<>();
+    charge(costs::add, true, waits::add);
+    return problems.isEmpty() && waits.stream().noneMatch(it -> it.generations().isEmpty())
+        ? Optional.of(new SettledJob.Counts(waits, costs))
+        : Optional.empty();
   }
 
   private void add(CountedWait wait) {
-    wait.generations().forEach(it -> statistics.add(wait.name(), it));
-    failed.addAll(wait.failures());
+    wait.generations().stream()
+        .filter(it -> isInPeriod(it.ended()))
+        .forEach(it -> statistics.add(wait.name(), it));
+    wait.failures().stream()
+        .filter(it -> isInPeriod(it.generation().cause().since()))
+        .forEach(failed::add);
   }
 
-  private WaitHistory history(List<Timed> timeline) {
-    long dead = store.sessions().stream().filter(trace -> trace.life() == Life.DEAD).count();
+  private boolean isInPeriod(Optional<Instant> ended) {
+    return ended.filter(since::isAfter).isEmpty();
+  }
+
+  private WaitHistory history(WaitCosts costs, List<Timed> timeline) {
+    long dead = sessions().values().stream().filter(trace -> trace.life() == Life.DEAD).count();
     StoreHealth health =
         new StoreHealth(
             store.durability(), journals, archivedJournals, historyBytes, tombstones, dead);
@@ -102,6 +163,7 @@ public final class StatisticsCollector {
         statistics.agents(),
         statistics.byWait(),
         List.copyOf(failed),
+        costs,
         timeline);
   }
 
@@ -124,7 +186,9 @@ public final class StatisticsCollector {
     SyncPointReader reader =
         new SyncPointReader(store.prefetch(unread.values().stream().flatMap(Set::stream).toList()));
     for (Space space : spaces) {
-      List<CountedWait> known = jobs.settled(space).map(SettledJob::counts).orElse(List.of());
+      Optional<SettledJob.Counts> settled = jobs.settled(space).map(SettledJob::counts);
+      settled.ifPresent(it -> it.charged().forEach(charged));
+      List<CountedWait> known = settled.map(SettledJob.Counts::waits).orElse(List.of());
       journals += known.size();
       known.stream().filter(it -> wanted.test(it.name().id())).forEach(each);
       unread
@@ -184,12 +248,16 @@ public final class StatisticsCollector {
     }
 
     private void count(Reading<SyncPoint> reading) {
+      failures.accept(name, reading.state());
       for (Generation generation : reading.state().generations()) {
+        if (!nonces.add(generation.nonce())) {
+          continue;
+        }
+        CountedGeneration counted =
+            CountedGeneration.of(wait, generation, jobs.standingOf(name, generation));
+        charges.ifPresent(it -> it.add(wait, generation, counted, failures.of(generation)));
         // The next generation takes the place of one that a restart has ended (SP-26).
-        boolean replaced = generation.isSuperseded() && !generation.open();
-        if (!replaced && nonces.add(generation.nonce())) {
-          CountedGeneration counted =
-              CountedGeneration.of(wait, generation, jobs.standingOf(name, generation));
+        if (!generation.isSuperseded() || generation.open()) {
           if (generation.asPhase().filter(PhaseAttempt::isRetry).isPresent()
               && !generations.isEmpty()
               && lastNumber == generation.number() - 1) {
@@ -210,7 +278,6 @@ public final class StatisticsCollector {
         }
       }
       reading.problems().stream().filter(problem -> !problem.unused()).forEach(problems::add);
-      failures.accept(name, reading.state());
     }
   }
 
@@ -233,7 +300,7 @@ public final class StatisticsCollector {
             .limit(MOST_GENERATIONS)
             .sorted(Comparator.comparing(StatisticsCollector::began))
             .toList();
-    return history(newest);
+    return history(WaitCosts.NONE, newest);
   }
 
   /** Keeps a flood of completed generations from hiding the open and the failed ones. */

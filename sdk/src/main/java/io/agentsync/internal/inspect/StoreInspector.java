@@ -223,7 +223,7 @@ public final class StoreInspector {
     List<Space> spaces = jobs.spacesWithHistory();
     StoreView view = jobs.view().wholeWithHistory();
     return new StatisticsCollector(
-        view, spaces, jobs, failures(view, jobs, jobs.unsettled(spaces)));
+        view, time, spaces, jobs, failures(view, jobs, jobs.unsettled(spaces)));
   }
 
   private JobIndex jobsFor(JournalName point) {

@@ -20,6 +20,7 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.text.Text;
 import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -47,6 +48,7 @@ public final class Barrier extends Generation {
   private final boolean declared;
   private final PhaseAttempt attempt;
   private final Map<String, Withdrawal> withdrawals = new HashMap<>();
+  private final List<Departure> departures = new ArrayList<>();
   private final Map<String, ArrivalFate> notCounted = new HashMap<>();
   private final Map<String, Arrive> supersededArrivals = new HashMap<>();
   private @Nullable Map<String, Object> finalPayloads;
@@ -151,14 +153,15 @@ public final class Barrier extends Generation {
 
   private void noteReason(Withdraw record, Arrive withdrawn) {
     superseded = record.isAfterRestart();
+    Withdrawal withdrawal =
+        new Withdrawal(withdrawn.at(), withdrawn.session(), withdrawn.caller(), record.at());
+    departures.add(new Departure(withdrawn.agent(), withdrawal, superseded));
     if (superseded) {
       supersededArrivals.put(withdrawn.op(), withdrawn);
       failedCall = null;
       givenUp = null;
       return;
     }
-    Withdrawal withdrawal =
-        new Withdrawal(withdrawn.at(), withdrawn.session(), withdrawn.caller(), record.at());
     Withdrawal earlier = withdrawals.put(withdrawn.agent(), withdrawal);
     if (record.because().orElse(null) instanceof WithdrawalReason.Failure failure) {
       if (failedCall == null || !failedCall.cause().equals(failure.cause())) {
@@ -329,6 +332,14 @@ public final class Barrier extends Generation {
 
   /** What is kept of an arrival that its caller has taken back. */
   public record Withdrawal(Moment arrived, Optional<String> session, Caller caller, Moment at) {}
+
+  /** A withdrawal by the agent itself or, if it is superseded, by a new start (SP-26). */
+  public record Departure(String agent, Withdrawal withdrawal, boolean superseded) {}
+
+  /** Returns all withdrawals, in order. */
+  public List<Departure> departures() {
+    return Collections.unmodifiableList(departures);
+  }
 
   /** Returns whether it is ready again because its agents have left without giving a cause. */
   public boolean isReadyAfterDesertion() {

@@ -275,6 +275,11 @@ public abstract sealed class Generation permits Barrier, Gather {
     return end == null ? deadlines.running() : List.of();
   }
 
+  /** Returns the deadlines that are running, or were at the end. */
+  public List<Deadline> lastDeadlines() {
+    return deadlines.running();
+  }
+
   /** Returns how long it may stay open after its deadline, which only a phase does (SP-23). */
   public Duration overtime() {
     return asPhase().map(PhaseAttempt::overtime).orElse(Duration.ZERO);

@@ -21,6 +21,7 @@ import java.util.Set;
  * @param partial the completed gathers that have only met their minimum
  * @param byWait the generations of each sync point, including those that the timeline omits
  * @param failures the failures in the statistics, with their scopes
+ * @param costs where the waiting time has gone; empty unless that was asked for
  * @param timeline the generations of a {@link StoreTimeline}; empty unless they were asked for
  */
 public record WaitHistory(
@@ -32,6 +33,7 @@ public record WaitHistory(
     AgentFigures agents,
     Map<ScopedName, Count> byWait,
     List<Failed> failures,
+    WaitCosts costs,
     List<Timed> timeline) {
 
   /** A number of generations, and how many of them have failed. */

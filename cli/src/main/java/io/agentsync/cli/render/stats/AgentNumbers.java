@@ -33,13 +33,14 @@ record AgentNumbers(RegistryStats numbers, long canceled) {
       return style.wrap(List.of(canceled == 0 ? "No registered agents" : uncounted));
     }
     List<String> lines = new ArrayList<>();
+    // A dead agent keeps the status that it reported last.
     lines.add(
         style.plain(
-            Phrases.count(numbers.total(), "registered agent")
-                + ": "
-                + occurring(numbers.byLiveness())));
-    // A dead agent keeps the status that it reported last.
-    lines.add(style.plain("Last reported status: " + occurring(numbers.byStatus())));
+            "%s: %s; last reported status: %s"
+                .formatted(
+                    Phrases.count(numbers.total(), "registered agent"),
+                    occurring(numbers.byLiveness()),
+                    occurring(numbers.byStatus()))));
     if (!numbers.capabilities().isEmpty()) {
       lines.add(
           style.plain(

@@ -28,7 +28,7 @@ public record AgentRoles(Map<String, String> byAgent) {
   /** Returns the agents that the statistics name or charge. */
   public static Set<String> namedIn(WaitHistory history) {
     Set<String> agents = namedIn(history.statistics());
-    history.failures().forEach(failure -> agents.addAll(failure.charged()));
+    history.costs().byAgent().keySet().forEach(agent -> agents.add(agent.id()));
     return agents;
   }
 }

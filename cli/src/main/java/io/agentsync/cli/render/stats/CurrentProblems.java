@@ -8,6 +8,8 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.Health;
 import io.agentsync.model.report.HealthProblem;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Programs;
 import java.time.Duration;
@@ -104,12 +106,14 @@ record CurrentProblems(Health health, List<Explanation> causes, Instant now) {
   }
 
   /**
-   * Returns the most that one cause of an open wait can have cost so far. The statistics count a
-   * wait only once it has ended.
+   * Returns the most that one cause of an open gather can have cost so far. The statistics count a
+   * gather only once it has ended.
    */
-  Duration highestCost() {
+  Duration highestCostAt(List<WaitStatus> gathers) {
+    Set<ScopedName> names = gathers.stream().map(WaitStatus::name).collect(Collectors.toSet());
     return causes.stream()
         .filter(CurrentProblems::holdsUpAgents)
+        .filter(it -> names.contains(new ScopedName(it.cause().syncId(), it.scope())))
         .map(
             it ->
                 Duration.between(it.countsFrom().orElse(now), now)

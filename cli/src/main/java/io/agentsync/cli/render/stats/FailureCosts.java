@@ -8,19 +8,13 @@ import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.FailedGeneration;
-import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The time that agents lost in failed generations, by kind of cause and by agent. */
@@ -37,50 +31,39 @@ final class FailureCosts {
     }
   }
 
-  /** Creates the figures for programs, in which the agents of a failure have equal shares. */
+  /** The agents of a failure have equal shares. */
   FailureCosts(List<WaitHistory.Failed> failures) {
-    this(failures, ScopedName::id, (failed, agent) -> failed.equalShare());
-  }
-
-  /**
-   * Creates the figures for people, in which a worker costs the time that it has kept a wait open.
-   */
-  FailureCosts(List<WaitHistory.Failed> failures, Function<ScopedName, String> labels) {
-    this(failures, labels, WaitHistory.Failed::costOf);
-  }
-
-  private FailureCosts(
-      List<WaitHistory.Failed> failures,
-      Function<ScopedName, String> labels,
-      BiFunction<WaitHistory.Failed, String, Duration> shares) {
     for (WaitHistory.Failed failed : failures) {
       FailedGeneration failure = failed.generation();
       String kind = failure.cause().kind().name();
       kinds.merge(kind, new Sum(kind, 1, failure.cost()), Sum::plus);
-      Set<String> counted = new HashSet<>();
       for (String agent : failed.charged()) {
-        Duration share = shares.apply(failed, agent);
-        String label = labels.apply(new ScopedName(agent, failed.scope()));
-        // A failure counts once for a role, however many of its agents caused it.
-        agents.merge(label, new Sum(label, counted.add(label) ? 1 : 0, share), Sum::plus);
+        agents.merge(agent, new Sum(agent, 1, failed.equalShare()), Sum::plus);
       }
     }
   }
 
-  static List<ScopedName> charged(List<WaitHistory.Failed> failures) {
-    return failures.stream()
-        .flatMap(it -> it.charged().stream().map(agent -> new ScopedName(agent, it.scope())))
-        .toList();
-  }
-
+  /** Returns the table of causes. */
   List<String> lines(TextStyle style, boolean verbose) {
-    List<String> lines =
-        table("CAUSE", kinds, kind -> verbose ? kind : words(CauseKind.valueOf(kind)), style);
-    lines.addAll(table("CAUSED BY", agents, agent -> agent, style));
+    if (kinds.isEmpty()) {
+      return List.of();
+    }
+    Table table = new Table("CAUSE", "FAILURES", "TOTAL WAIT");
+    for (Sum sum : costliestFirst(kinds).limit(SHOWN).toList()) {
+      table.row(
+          Table.shortened(Tone.STRONG, verbose ? sum.name() : words(CauseKind.valueOf(sum.name()))),
+          Table.cell(Long.toString(sum.failures())),
+          Table.cell(TimeText.exact(sum.cost())));
+    }
+    List<String> lines = new ArrayList<>(List.of(""));
+    lines.addAll(table.lines(style));
+    if (kinds.size() > SHOWN) {
+      lines.add(style.paint(Tone.MUTED, "and %d more".formatted(kinds.size() - SHOWN)));
+    }
     return lines;
   }
 
-  private static String words(CauseKind kind) {
+  static String words(CauseKind kind) {
     return switch (kind) {
       case NEEDS_PERSON -> "agent needed input";
       case DEADLOCK -> "deadlock";
@@ -134,26 +117,6 @@ final class FailureCosts {
                     .put("failures", sum.failures())
                     .seconds("costSeconds", sum.cost()))
         .toList();
-  }
-
-  private static List<String> table(
-      String heading, Map<String, Sum> sums, UnaryOperator<String> shown, TextStyle style) {
-    List<String> lines = new ArrayList<>();
-    if (!sums.isEmpty()) {
-      Table table = new Table(heading, "FAILURES", "TOTAL WAIT");
-      for (Sum sum : costliestFirst(sums).limit(SHOWN).toList()) {
-        table.row(
-            Table.shortened(Tone.STRONG, shown.apply(sum.name())),
-            Table.cell(Long.toString(sum.failures())),
-            Table.cell(TimeText.exact(sum.cost())));
-      }
-      lines.add("");
-      lines.addAll(table.lines(style));
-    }
-    if (sums.size() > SHOWN) {
-      lines.add(style.paint(Tone.MUTED, "and %d more".formatted(sums.size() - SHOWN)));
-    }
-    return lines;
   }
 
   private static Stream<Sum> costliestFirst(Map<String, Sum> sums) {

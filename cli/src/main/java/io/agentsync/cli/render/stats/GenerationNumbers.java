@@ -10,8 +10,8 @@ import io.agentsync.model.Straggler;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.WaitTimes;
-import io.agentsync.model.report.AgentFigures;
-import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.ChargedWait;
+import io.agentsync.model.report.ChargedWait.Close;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.text.Phrases;
 import java.math.BigDecimal;
@@ -24,10 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Statistics of generations: counts, wait times, and the agents that arrived last. */
+/** Statistics of generations: counts, wait times, and where the time has gone. */
 record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String, Long> calledOff) {
-
-  private static final int STRAGGLERS_SHOWN = 10;
 
   static GenerationNumbers of(WaitHistory history) {
     Map<String, Long> calledOff = new LinkedHashMap<>();
@@ -40,7 +38,8 @@ record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String
   /**
    * Returns the figures for people.
    *
-   * @param openCost the most that a wait which is still open can have cost
+   * @param openCost the most that a gather which is still open can have cost
+   * @param namesPeriod whether to say how far the figures go back
    */
   List<String> lines(
       TextStyle style,
@@ -48,6 +47,7 @@ record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String
       AgentRoles roles,
       Optional<Instant> waitingSince,
       Duration openCost,
+      boolean namesPeriod,
       boolean verbose) {
     List<String> lines = new ArrayList<>(counts().lines(style, "READY"));
     if (!calledOff.isEmpty()) {
@@ -67,56 +67,29 @@ record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String
                                 TimeText.exact(waits.median()),
                                 TimeText.exact(waits.p95()),
                                 TimeText.exact(waits.longest())))));
-    history
-        .since()
-        .ifPresent(
-            since ->
-                lines.add(
-                    style.plain(
-                        "Period: since the oldest recorded wait, " + TimeText.ago(since, now))));
+    if (namesPeriod && history.since().isPresent()) {
+      String ago = TimeText.ago(history.since().get(), now);
+      lines.add(style.plain("Period: since the oldest recorded wait, " + ago));
+    }
     waitingSince.ifPresent(
         since -> lines.add(style.plain("Longest current wait: " + TimeText.since(since, now))));
     AgentLabels labels = AgentLabels.of(history, roles);
-    lines.addAll(CostliestAgent.lines(history, labels, openCost, style));
+    WaitedFor costs = new WaitedFor(history.costs());
+    lines.addAll(costs.costliest(labels, openCost, style));
+    lines.addAll(costs.syncPoints(style));
     lines.addAll(workers().lines(style, labels));
-    List<ScopedName> charged = FailureCosts.charged(history.failures());
-    lines.addAll(
-        new FailureCosts(history.failures(), labels.byRole(charged)).lines(style, verbose));
-    lines.addAll(withoutCause(style));
-    List<AgentFigures.Delay> delays = history.agents().delays();
-    List<Straggler> stragglers = labels.stragglers(delays);
-    if (!stragglers.isEmpty()) {
-      lines.add("");
-      lines.addAll(stragglers(stragglers).lines(style));
-      int more = stragglers.size() - STRAGGLERS_SHOWN;
-      if (more > 0) {
-        lines.add(style.paint(Tone.MUTED, "and %d more".formatted(more)));
-      }
-    }
-    if (!stragglers.isEmpty() || !history.failures().isEmpty()) {
-      String note =
-          "Totals are summed over all waiting agents, so they can exceed the elapsed time";
+    lines.addAll(costs.table(labels, style));
+    if (labels.groupsByRole(history.costs().byAgent().keySet())) {
+      String note = "Agents are grouped by role (use -o json to see each agent)";
       lines.addAll(style.wrap(style.paint(Tone.MUTED, note)));
     }
-    if (labels.groupsByRole(charged)
-        || labels.groupsByRole(delays.stream().map(AgentFigures.Delay::agent).toList())) {
-      String note = "Agents are grouped by role (use -o plain to see each agent)";
-      lines.addAll(style.wrap(style.paint(Tone.MUTED, note)));
+    List<ChargedWait> longest = history.costs().longest();
+    lines.addAll(new LongWaits(longest).lines(labels, now, style));
+    long listed = longest.stream().filter(it -> it.heading().close() == Close.FAILED).count();
+    // Otherwise, the long waits have already named every cause.
+    if (verbose || listed < history.failures().size()) {
+      lines.addAll(new FailureCosts(history.failures()).lines(style, verbose));
     }
-    return lines;
-  }
-
-  /** Accounts for the difference between the number of errors and the table of causes. */
-  private List<String> withoutCause(TextStyle style) {
-    long number = numbers.in(SyncState.ERROR) - history.failures().size();
-    if (number <= 0) {
-      return List.of();
-    }
-    String note =
-        "No failure is listed for %s, as when all agents give up a wait"
-            .formatted(Phrases.count(number, "error"));
-    List<String> lines = new ArrayList<>(List.of(""));
-    lines.addAll(style.wrap(style.plain(note)));
     return lines;
   }
 
@@ -173,6 +146,8 @@ record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String
         .put("wait", wait)
         .put("stragglers", numbers.stragglers().stream().map(GenerationNumbers::straggler).toList())
         .all(new FailureCosts(history.failures()).json())
+        .all(new WaitedFor(history.costs()).json())
+        .all(new LongWaits(history.costs().longest()).json())
         .all(workers().json());
   }
 
@@ -196,17 +171,6 @@ record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String
         number(history.partial(), Tone.WAITING),
         number(numbers.in(SyncState.ERROR), Tone.BAD),
         Table.cell(shareOfEnded(whole).map(GenerationNumbers::percent).orElse("-")));
-  }
-
-  private static Table stragglers(List<Straggler> stragglers) {
-    Table table = new Table("LAST TO ARRIVE", "TIMES", "TOTAL WAIT");
-    for (Straggler straggler : stragglers.stream().limit(STRAGGLERS_SHOWN).toList()) {
-      table.row(
-          Table.shortened(Tone.STRONG, straggler.agent()),
-          Table.cell(Long.toString(straggler.timesLast())),
-          Table.cell(TimeText.exact(straggler.cost())));
-    }
-    return table;
   }
 
   private static Table.Cell number(long number, Tone tone) {

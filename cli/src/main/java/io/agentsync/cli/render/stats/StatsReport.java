@@ -10,6 +10,7 @@ import io.agentsync.cli.render.jobs.JobsReport;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
+import io.agentsync.model.Durations;
 import io.agentsync.model.Problem;
 import io.agentsync.model.report.Crashes;
 import io.agentsync.model.report.Explanation;
@@ -21,6 +22,7 @@ import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,6 +32,7 @@ import java.util.Optional;
 /**
  * Statistics of the whole store.
  *
+ * @param period how far back the figures go, if the user has limited that
  * @param roles the roles by which the tables group agents
  * @param progress the progress of the agents, which only the metrics show
  * @param causes why agents are waiting, or why their waits failed
@@ -44,6 +47,7 @@ import java.util.Optional;
 public record StatsReport(
     String store,
     Instant now,
+    Optional<Duration> period,
     WaitHistory generations,
     Roster agents,
     AgentRoles roles,
@@ -69,7 +73,8 @@ public record StatsReport(
 
   @Override
   public List<String> table(TextStyle ofTerminal) {
-    TextStyle style = ofTerminal.naming(generations.agents().names());
+    // A current problem may be older than the period.
+    TextStyle style = ofTerminal.naming(generations.agents().names().and(points));
     CurrentProblems current = current();
     List<String> opening =
         new ArrayList<>(checked ? current.all(style) : current.first(isOfJobs(), style));
@@ -102,6 +107,12 @@ public record StatsReport(
             DeadAgents.lines(new ShownAgents(agents.agents(), progress, gathers()), now, style));
     dead.addAll(new MemberCrashes(crashes).lines(now, style));
     List<String> lines = new ArrayList<>();
+    period.ifPresent(
+        it ->
+            lines.addAll(
+                style.wrap(
+                    style.plain(
+                        "Period: the waits that ended in the last " + Durations.format(it)))));
     if (!jobs.isEmpty()) {
       lines.addAll(style.wrap(style.paint(Tone.STRONG, JobsReport.tally(jobs))));
     }
@@ -125,7 +136,14 @@ public record StatsReport(
     return paragraphs(
         List.of(
             GenerationNumbers.of(generations)
-                .lines(style, now, roles, waitingSince(), current().highestCost(), verbose),
+                .lines(
+                    style,
+                    now,
+                    roles,
+                    waitingSince(),
+                    current().highestCostAt(gathers()),
+                    period.isEmpty(),
+                    verbose),
             ofAgents,
             gathers().isEmpty() ? List.of() : style.wrap(style.plain(gatherCounts())),
             style.wrap(storeNumbers().lines(style, verbose))));

@@ -1,0 +1,378 @@
+package io.agentsync.internal.history;
+
+import io.agentsync.internal.syncpoint.Barrier;
+import io.agentsync.internal.syncpoint.Barrier.Departure;
+import io.agentsync.internal.syncpoint.Deadline;
+import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.PhaseAttempt;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
+import io.agentsync.model.Moment;
+import io.agentsync.model.SyncOutcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Says whom the agents of one wait at a barrier have waited for. <b>Each second that an agent has
+ * waited is charged, in equal shares, to the agents that were still missing in that second.</b>
+ *
+ * <ul>
+ *   <li>An agent waits from its arrival until its withdrawal or the end, and not beyond a deadline.
+ *       A member of a team also waits between two attempts at a phase. Two calls count once.
+ *   <li>A waiter that was killed waits until its last sign of life, although its arrival stays.
+ *   <li>A required agent is missing unless it has an arrival or has been excused. If a quorum was
+ *       met, only the agents that did arrive were missing.
+ *   <li>If a failure has roots, they share the time of all other agents instead. Their own time is
+ *       charged to nobody, unless they were waiting for each other.
+ * </ul>
+ *
+ * <p>All times are nanoseconds since the first record, measured as SP-11 says.
+ */
+public final class WaitCharges {
+
+  /** Leaves room to add a deadline to any time. */
+  private static final Duration LONGEST = Duration.ofNanos(Long.MAX_VALUE / 4);
+
+  /**
+   * An arrival that its caller has not withdrawn, so that its process may have been killed.
+   *
+   * @param replaced whether another process has taken its place in this wait
+   * @param length how long it has waited, if it was not killed
+   */
+  public record Waiter(
+      String agent, String session, Moment arrived, boolean replaced, Duration length) {
+
+    /** Returns whether a sign of life shows that it has waited to the end. */
+    public boolean hasLastedUntil(Moment sign) {
+      return arrived.elapsedUntil(sign).compareTo(length) >= 0;
+    }
+  }
+
+  /**
+   * The agents that a failure is blamed on; none if the wait has not failed.
+   *
+   * @param cycle whether they were waiting for each other
+   */
+  public record Roots(Set<String> agents, boolean cycle) {
+    public static final Roots NONE = new Roots(Set.of(), false);
+  }
+
+  /**
+   * The outcome of the rule.
+   *
+   * @param unattended for how long nobody was waiting, because those that had been were killed
+   */
+  public record Result(Map<String, Duration> charges, Duration unattended) {}
+
+  private enum State {
+    REQUIRED,
+    PRESENT,
+    WAITING,
+    DEAD
+  }
+
+  private record Change(long at, String agent, State state, int by) {}
+
+  /**
+   * One arrival.
+   *
+   * @param until when it was withdrawn, or its attempt was over
+   * @param retries whether its caller would go on to the next attempt
+   * @param gaveUp whether its caller has withdrawn it
+   */
+  private record Call(
+      String agent,
+      Optional<String> session,
+      Moment arrived,
+      long from,
+      long until,
+      boolean retries,
+      boolean gaveUp,
+      boolean superseded) {}
+
+  private final Moment origin;
+  private final List<Change> changes = new ArrayList<>();
+  private final List<Waiter> waiters = new ArrayList<>();
+  private Optional<Moment> began = Optional.empty();
+  private long end;
+
+  /**
+   * Follows the agents through a wait.
+   *
+   * @param attempts its one generation, or the attempts at a phase in their order
+   */
+  public WaitCharges(List<Barrier> attempts, Moment now) {
+    this.origin = attempts.get(0).first().map(Arrive::at).orElse(attempts.get(0).openedAt());
+    List<Call> calls = new ArrayList<>();
+    long required = Long.MIN_VALUE;
+    for (int i = 0; i < attempts.size(); i++) {
+      Barrier attempt = attempts.get(i);
+      end = endOf(attempt, now);
+      long next = i + 1 < attempts.size() ? at(attempts.get(i + 1).openedAt()) : Long.MAX_VALUE;
+      for (String agent : awaitedIn(attempt)) {
+        add(agent, State.REQUIRED, required, next);
+      }
+      required = next;
+      addCalls(attempt, calls);
+      for (Excuse excuse : attempt.allExcuses()) {
+        add(excuse.agent(), State.PRESENT, at(excuse.at()), endOfExcuse(attempts, i));
+      }
+    }
+    follow(calls);
+  }
+
+  private static Set<String> awaitedIn(Barrier attempt) {
+    boolean quorumMet =
+        attempt.spec().quorum().isPresent()
+            && attempt.end().map(End::outcome).equals(Optional.of(SyncOutcome.COMPLETED));
+    return quorumMet ? attempt.arrived() : attempt.spec().required();
+  }
+
+  private long endOf(Barrier attempt, Moment now) {
+    End over = attempt.end().orElse(null);
+    // A timeout is recorded only when a process notices it.
+    return over == null
+        ? Math.min(at(now), deadlineOf(attempt))
+        : at(over.at()) - nanos(Duration.between(over.due(), over.at().wall()));
+  }
+
+  private long deadlineOf(Barrier attempt) {
+    long earliest = Long.MAX_VALUE;
+    for (Deadline deadline : attempt.lastDeadlines()) {
+      long after = nanos(deadline.after().plus(attempt.overtime()));
+      earliest = Math.min(earliest, at(deadline.from()) + after);
+    }
+    return earliest;
+  }
+
+  /** An excuse lasts through the attempts that follow a timeout or a loss. */
+  private long endOfExcuse(List<Barrier> attempts, int excusedIn) {
+    for (int i = excusedIn; i + 1 < attempts.size(); i++) {
+      if (!isRetried(attempts.get(i))) {
+        return at(attempts.get(i + 1).openedAt());
+      }
+    }
+    return Long.MAX_VALUE;
+  }
+
+  private static boolean isRetried(Barrier attempt) {
+    return attempt.end().filter(it -> PhaseAttempt.isRepeatedAfter(it.outcome())).isPresent();
+  }
+
+  private void addCalls(Barrier attempt, List<Call> calls) {
+    for (Departure left : attempt.departures()) {
+      Moment arrived = left.withdrawal().arrived();
+      long until = Math.min(at(left.withdrawal().at()), end);
+      calls.add(
+          new Call(
+              left.agent(),
+              left.withdrawal().session(),
+              arrived,
+              at(arrived),
+              until,
+              false,
+              !left.superseded(),
+              left.superseded()));
+    }
+    boolean retries = isRetried(attempt);
+    for (Arrive claim : attempt.claims()) {
+      if (attempt.counts(claim)) {
+        // Without a session, nobody is there to end the generation at its deadline.
+        long until = claim.session().isPresent() ? end : Math.min(end, deadlineOf(attempt));
+        calls.add(
+            new Call(
+                claim.agent(),
+                claim.session(),
+                claim.at(),
+                at(claim.at()),
+                until,
+                retries,
+                false,
+                false));
+      }
+    }
+  }
+
+  /** Goes backward, so that each call knows the next one of its agent. */
+  private void follow(List<Call> calls) {
+    calls.sort(Comparator.comparingLong(Call::from));
+    Map<String, Call> later = new HashMap<>();
+    for (int i = calls.size() - 1; i >= 0; i--) {
+      Call call = calls.get(i);
+      Call next = later.put(call.agent, call);
+      boolean continues = next != null && next.session.equals(call.session);
+      long until = call.until;
+      if (next != null && continues && call.retries) {
+        until = Math.max(until, next.from);
+      }
+      add(call.agent, State.PRESENT, call.from, until);
+      if (call.gaveUp || call.session.isEmpty()) {
+        add(call.agent, State.WAITING, call.from, until);
+      } else if (until > call.from) {
+        boolean replaced = call.superseded || (next != null && !continues);
+        Duration length = Duration.ofNanos(until - call.from);
+        waiters.add(new Waiter(call.agent, call.session.get(), call.arrived, replaced, length));
+      }
+      began = Optional.of(call.arrived);
+    }
+  }
+
+  private void add(String agent, State state, long from, long until) {
+    add(changes, agent, state, from, until);
+  }
+
+  private static void add(List<Change> to, String agent, State state, long from, long until) {
+    if (until > from) {
+      to.add(new Change(from, agent, state, 1));
+      to.add(new Change(until, agent, state, -1));
+    }
+  }
+
+  private long at(Moment moment) {
+    return nanos(
+        origin.until(moment).orElseGet(() -> Duration.between(origin.wall(), moment.wall())));
+  }
+
+  private static long nanos(Duration time) {
+    return time.abs().compareTo(LONGEST) <= 0
+        ? time.toNanos()
+        : LONGEST.toNanos() * (time.isNegative() ? -1 : 1);
+  }
+
+  /** Returns the time of the first arrival; empty if nobody has arrived. */
+  public Optional<Instant> began() {
+    return began.map(Moment::wall);
+  }
+
+  /** Returns the time from the first arrival to the end. */
+  public Duration length() {
+    return Duration.ofNanos(began.map(first -> Math.max(0, end - at(first))).orElse(0L));
+  }
+
+  public List<Waiter> waiters() {
+    return waiters;
+  }
+
+  /**
+   * Applies the rule.
+   *
+   * @param killed gives the last sign of life of a waiter that is proven killed
+   */
+  public Result charge(Roots roots, Function<Waiter, Optional<Moment>> killed) {
+    List<Change> all = new ArrayList<>(changes);
+    for (Waiter waiter : waiters) {
+      long from = at(waiter.arrived);
+      long until = from + waiter.length.toNanos();
+      long alive =
+          killed
+              .apply(waiter)
+              .map(sign -> Math.min(until, from + nanos(waiter.arrived.elapsedUntil(sign))))
+              .orElse(until);
+      add(all, waiter.agent, State.WAITING, from, alive);
+      if (alive < until) {
+        add(all, waiter.agent, State.DEAD, alive, end);
+      }
+    }
+    all.sort(Comparator.comparingLong(Change::at));
+    Sweep sweep = new Sweep();
+    all.forEach(sweep::apply);
+    return new Result(sweep.charges(roots), rounded(sweep.unattended));
+  }
+
+  private static Duration rounded(double nanos) {
+    return Duration.ofNanos(Math.round(nanos));
+  }
+
+  /** What one agent is doing, and what it has added up to. */
+  private static final class Account {
+    final int[] states = new int[State.values().length];
+    double waited;
+    double charged;
+
+    boolean is(State state) {
+      return states[state.ordinal()] > 0;
+    }
+
+    boolean isMissing() {
+      return is(State.REQUIRED) && !is(State.PRESENT);
+    }
+  }
+
+  /**
+   * Goes through the changes in order. An account subtracts a running total when a state begins,
+   * and adds it when the state ends, so that a change costs the same however large the team is.
+   */
+  private static final class Sweep {
+    private final Map<String, Account> accounts = new HashMap<>();
+    private long now;
+    private int waiting;
+    private int missing;
+    private int dead;
+
+    /** The time for which anyone has been waiting. */
+    private double attended;
+
+    /** What an agent that had been missing all along would have been charged. */
+    private double share;
+
+    private double unattended;
+
+    void apply(Change change) {
+      if (waiting > 0) {
+        attended += (double) (change.at - now);
+        share += missing == 0 ? 0 : (double) (change.at - now) * waiting / missing;
+      } else if (dead > 0) {
+        unattended += (double) (change.at - now);
+      }
+      now = change.at;
+      Account account = accounts.computeIfAbsent(change.agent, any -> new Account());
+      count(account, -1);
+      account.states[change.state.ordinal()] += change.by;
+      count(account, 1);
+      dead += change.state == State.DEAD ? change.by : 0;
+    }
+
+    private void count(Account account, int sign) {
+      if (account.is(State.WAITING)) {
+        waiting += sign;
+        account.waited -= sign * attended;
+      }
+      if (account.isMissing()) {
+        missing += sign;
+        account.charged -= sign * share;
+      }
+    }
+
+    Map<String, Duration> charges(Roots roots) {
+      Map<String, Duration> charges = new TreeMap<>();
+      if (roots.agents.isEmpty()) {
+        accounts.forEach((agent, account) -> charges.put(agent, rounded(account.charged)));
+      } else {
+        double ofOthers = 0;
+        double ofRoots = 0;
+        for (Map.Entry<String, Account> account : accounts.entrySet()) {
+          boolean isRoot = roots.agents.contains(account.getKey());
+          ofRoots += isRoot ? account.getValue().waited : 0;
+          ofOthers += isRoot ? 0 : account.getValue().waited;
+        }
+        int size = roots.agents.size();
+        for (String root : roots.agents) {
+          double own = accounts.getOrDefault(root, new Account()).waited;
+          double inCycle = roots.cycle && size > 1 ? (ofRoots - own) / (size - 1) : 0;
+          charges.put(root, rounded(ofOthers / size + inCycle));
+        }
+      }
+      charges.values().removeIf(it -> it.isZero() || it.isNegative());
+      return charges;
+    }
+  }
+}

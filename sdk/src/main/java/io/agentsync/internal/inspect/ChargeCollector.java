@@ -1,0 +1,225 @@
+package io.agentsync.internal.inspect;
+
+import io.agentsync.internal.diagnosis.KnownCause;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.rules.JournalCauses;
+import io.agentsync.internal.history.CountedGeneration;
+import io.agentsync.internal.history.NotableWaits;
+import io.agentsync.internal.history.WaitCharges;
+import io.agentsync.internal.history.WaitCharges.Roots;
+import io.agentsync.internal.syncpoint.Barrier;
+import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.GivenUpWaits;
+import io.agentsync.internal.syncpoint.PhaseAttempt;
+import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.Moment;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.report.ChargedWait;
+import io.agentsync.model.report.ChargedWait.Close;
+import io.agentsync.model.report.ChargedWait.Heading;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.WaitHistory.Failed;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the generations of sync points into {@link ChargedWait}s. It joins the attempts at a phase,
+ * and puts a wait aside while it is not known whether all of its waiters were alive. This class is
+ * not thread-safe.
+ */
+final class ChargeCollector {
+
+  /** Bounds the memory. The agents of this many waits are read together. */
+  private static final int MOST_ASIDE = 2_000;
+
+  private record Counted(
+      ScopedName name, Generation generation, boolean calledOff, Optional<Failed> failure) {}
+
+  private record Uncharged(Heading heading, WaitCharges charges, Roots roots) {}
+
+  private final WaiterLives lives;
+  private final Moment now;
+  private final Consumer<ChargedWait> results;
+  private final List<Barrier> attempts = new ArrayList<>();
+  private final List<Uncharged> aside = new ArrayList<>();
+  private @Nullable Counted latest;
+
+  ChargeCollector(WaiterLives lives, Moment now, Consumer<ChargedWait> results) {
+    this.lives = lives;
+    this.now = now;
+    this.results = results;
+  }
+
+  /** Takes the next generation. Those of one sync point come together, the oldest first. */
+  void add(
+      ScopedName name, Generation generation, CountedGeneration counted, Optional<Failed> failure) {
+    Counted next = new Counted(name, generation, counted.standing().calledOff(), failure);
+    if (!(generation instanceof Barrier barrier)) {
+      if (!next.calledOff) {
+        ofGather(next, counted).ifPresent(results);
+      }
+      return;
+    }
+    lives.noteSigns(barrier);
+    if (latest != null
+        && !(latest.name.equals(name)
+            && latest.generation.number() == barrier.number() - 1
+            && barrier.asPhase().filter(PhaseAttempt::isRetry).isPresent())) {
+      endWait();
+    }
+    attempts.add(barrier);
+    latest = next;
+  }
+
+  /** Passes on the remaining waits. */
+  void finish() {
+    endWait();
+    chargeThoseAside();
+  }
+
+  private void endWait() {
+    Counted last = latest;
+    if (last != null && !last.calledOff) {
+      WaitCharges charges = new WaitCharges(attempts, now);
+      Roots roots = last.failure.map(ChargeCollector::roots).orElse(Roots.NONE);
+      charges
+          .began()
+          .map(began -> heading(last, attempts, began, charges.length()))
+          .ifPresent(heading -> chargeOrPutAside(new Uncharged(heading, charges, roots)));
+    }
+    attempts.clear();
+    latest = null;
+  }
+
+  private static Roots roots(Failed failure) {
+    return new Roots(failure.charged(), failure.generation().cause().kind() == CauseKind.DEADLOCK);
+  }
+
+  private void chargeOrPutAside(Uncharged wait) {
+    // The arrivals of the next generation have been noted, and usually settle the matter.
+    if (isInDoubt(wait)) {
+      aside.add(wait);
+    } else {
+      charge(wait);
+    }
+    if (aside.size() >= MOST_ASIDE) {
+      chargeThoseAside();
+    }
+  }
+
+  private boolean isInDoubt(Uncharged wait) {
+    return wait.charges.waiters().stream().anyMatch(it -> lives.isInDoubt(wait.heading, it));
+  }
+
+  private void chargeThoseAside() {
+    aside.forEach(wait -> wait.charges.waiters().forEach(it -> lives.announce(wait.heading, it)));
+    aside.forEach(this::charge);
+    aside.clear();
+  }
+
+  private void charge(Uncharged wait) {
+    WaitCharges.Result result =
+        wait.charges.charge(wait.roots, waiter -> lives.killedAfter(wait.heading, waiter));
+    results.accept(new ChargedWait(wait.heading, result.charges(), result.unattended()));
+  }
+
+  /**
+   * Only the leads of a gather wait, so a worker costs the time that it has kept them after all
+   * others.
+   */
+  private static Optional<ChargedWait> ofGather(Counted gather, CountedGeneration counted) {
+    Map<String, Duration> charges = new TreeMap<>();
+    counted.straggler().ifPresent(it -> charges.put(it.agent(), it.cost()));
+    counted.tasks().forEach(it -> charges.merge(it.worker().id(), it.delay(), Duration::plus));
+    Failed failure = gather.failure.orElse(null);
+    if (failure != null) {
+      // The workers that have kept a gather open need not be those that have failed.
+      for (String agent :
+          failure.keptOpen().isEmpty() ? failure.charged() : failure.keptOpen().keySet()) {
+        charges.merge(agent, failure.costOf(agent), Duration::plus);
+      }
+    }
+    charges.values().removeIf(Duration::isZero);
+    Duration length = counted.waited().orElse(Duration.ZERO);
+    return counted
+        .began()
+        .map(began -> heading(gather, List.of(gather.generation), began, length))
+        .map(heading -> new ChargedWait(heading, charges, Duration.ZERO));
+  }
+
+  private static Heading heading(
+      Counted last, List<? extends Generation> attempts, Instant began, Duration length) {
+    Generation generation = last.generation;
+    boolean repaired = attempts.stream().anyMatch(NotableWaits::wasRepaired);
+    boolean incident = repaired || NotableWaits.hasFailed(generation);
+    Optional<CauseKind> cause = last.failure.map(it -> it.generation().cause().kind());
+    Optional<String> reason = Optional.empty();
+    // Most waits are never listed, and reading a cause takes time.
+    if (incident || NotableWaits.isSlow(length, Duration.ZERO)) {
+      for (int i = attempts.size() - 1; i >= 0; i--) {
+        Generation attempt = attempts.get(i);
+        cause = cause.filter(it -> it != CauseKind.ABORTED).or(() -> causeOf(last.name, attempt));
+        reason = reason.or(() -> reasonOf(attempt));
+      }
+    }
+    return new Heading(
+        last.name,
+        generation.number(),
+        generation.asPhase().map(PhaseAttempt::round),
+        began,
+        generation.end().map(End::due),
+        length,
+        generation.end().map(End::outcome),
+        close(generation, repaired),
+        incident,
+        cause,
+        reason);
+  }
+
+  private static Optional<CauseKind> causeOf(ScopedName name, Generation attempt) {
+    return JournalCauses.of(name.id(), attempt)
+        .or(
+            () ->
+                attempt.givenUp().flatMap(GivenUpWaits::cause).map(it -> KnownCause.of(it).cause()))
+        .map(RootCause::kind)
+        .filter(it -> it != CauseKind.ABORTED);
+  }
+
+  private static Optional<String> reasonOf(Generation attempt) {
+    return attempt.excuses().stream()
+        .filter(it -> NotableWaits.isOperator(it.actor()))
+        .map(Excuse::reason)
+        .flatMap(Optional::stream)
+        .findFirst()
+        .or(
+            () ->
+                attempt
+                    .end()
+                    .filter(it -> it.actor().filter(NotableWaits::isOperator).isPresent())
+                    // The reason of an excused wait is a sentence of ours.
+                    .filter(it -> it.outcome() != SyncOutcome.COMPLETED)
+                    .flatMap(End::reason));
+  }
+
+  private static Close close(Generation last, boolean repaired) {
+    if (last.open()) {
+      return Close.OPEN;
+    } else if (NotableWaits.hasFailed(last)) {
+      return Close.FAILED;
+    } else if (!last.completed()) {
+      return last.isSuperseded() ? Close.SUPERSEDED : Close.GIVEN_UP;
+    } else if (!repaired) {
+      return Close.PASSED;
+    }
+    return last.excused().isEmpty() ? Close.REPAIRED : Close.EXCUSED;
+  }
+}
