@@ -171,7 +171,7 @@ class JobReportsTest {
     aCanceledJob();
     Tool.Ran ran = run(command);
     assertThat(ran.code()).as("%s", ran).isZero();
-    assertThat(ran.out()).containsIgnoringCase("canceled").doesNotContain("✗", "CAUSED BY");
+    assertThat(ran.out()).containsIgnoringCase("canceled").doesNotContain("✗", "WAITED FOR");
   }
 
   @Test

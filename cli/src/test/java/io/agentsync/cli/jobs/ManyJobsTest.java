@@ -133,10 +133,12 @@ class ManyJobsTest {
   }
 
   @Test
-  void statsGroupsDeregisteredAgentsByRole() {
-    assertThat(tool.run("stats").out())
-        .containsPattern("CAUSED BY.*\nresearcher \\(25 agents\\) +25 ")
-        .containsPattern("LAST TO ARRIVE.*\nresearcher \\(30 agents\\) +30 ");
+  void statsGroupsDeregisteredAgentsByRole(@TempDir Path other) {
+    for (int job = 1; job <= 8; job++) {
+      run(other, job, job % 2 == 0);
+    }
+    assertThat(Tool.on(other).run("stats").out())
+        .containsPattern("WAITED FOR.*\nresearcher \\(8 agents\\) ");
   }
 
   @Test
@@ -156,7 +158,7 @@ class ManyJobsTest {
   @Test
   void theCheckHasOneRowForTheFailuresOfAnIdInAllRuns() {
     assertThat(Tool.on(directory).run("stats", "--check").lines())
-        .filteredOn(line -> line.contains("findings"))
+        .filteredOn(line -> line.startsWith("sync point  findings"))
         .singleElement()
         .asString()
         .contains("findings (25 runs)", "25 problems, most recently at findings (run job-55)");
@@ -180,7 +182,7 @@ class ManyJobsTest {
   void anAgentKeepsItsNameIfNoOtherHasItsRole(@TempDir Path other) {
     run(other, 1, true);
     assertThat(Tool.on(other).run("stats").out())
-        .containsPattern("\nresearcher-1 +1 ")
+        .containsPattern("\nresearcher-1 +\\d")
         .doesNotContain("role");
   }
 

@@ -28,9 +28,22 @@ class FailureCostsTest {
             .failed("p", AB, CauseKind.DIED)
             .failed("q", ABC, CauseKind.SILENT)
             .tool();
-    assertThat(tool.run("stats").out())
-        .containsPattern("agent silent or stuck +1 +1m59s\nagent died +1 +1m\n")
-        .containsPattern("c +1 +1m59s\nb +1 +1m\n");
+    assertThat(tool.run("stats", "-v").out())
+        .containsPattern("SILENT +1 +1m59s\nDIED +1 +1m\n")
+        .containsPattern("c +1m59s\nb +1m\n");
+  }
+
+  @Test
+  void theCausesGetATableOnceTheLongestWaitsCannotNameThemAll() throws IOException {
+    PastWaits waits = new PastWaits(store);
+    for (int i = 0; i < 5; i++) {
+      waits.failed("p", AB, CauseKind.DIED);
+    }
+    assertThat(waits.tool().run("stats").out()).doesNotContain("CAUSE");
+
+    waits.failed("p", AB, CauseKind.DIED);
+
+    assertThat(waits.tool().run("stats").out()).containsPattern("\nagent died +6 +6m\n");
   }
 
   @Test

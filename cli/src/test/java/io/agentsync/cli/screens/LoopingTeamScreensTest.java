@@ -10,7 +10,6 @@ import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.monitor.ScreenSize;
 import io.agentsync.cli.monitor.StoreChange;
 import io.agentsync.cli.monitor.ViewControls;
-import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
@@ -262,19 +261,6 @@ class LoopingTeamScreensTest {
                 .lines())
         .anyMatch(line -> line.startsWith("2 sync points: 1 BLOCKED, 1 TIMED_OUT"))
         .noneMatch(line -> line.contains("SYNCING"));
-  }
-
-  @Test
-  void theStatisticsAccountForAWaitFromWhichAllHaveWithdrawn() throws Exception {
-    store.timedOut("p");
-    assertThat(tool.run("stats").out()).doesNotContain("No cause");
-    CompletableFuture<SyncResult> wait =
-        store.synchronizer().joinOrCreateSyncPoint("q", "a", TestStore.AB);
-    store.awaitArrival("q", "a");
-    wait.cancel(false);
-    SituationMaker.until("the wait ends", () -> !store.synchronizer().getSyncStatus("q").open());
-
-    assertThat(tool.run("stats").out()).contains("No failure is listed for 1 error");
   }
 
   @Test

@@ -166,7 +166,7 @@ class NarrowScreensTest {
     blockedByDeadAgent("stuck");
 
     assertThat(terminal(80).run("stats").out())
-        .contains("1 registered agent: 1 DEAD\nLast reported status: 1 ACTIVE\n");
+        .contains("1 registered agent: 1 DEAD; last reported status: 1 ACTIVE\n");
   }
 
   private TestStore blockedByDeadAgent(String id) {

@@ -97,7 +97,7 @@ class StatsOfManyRunsTest {
         "one",
         "deliver g --agent a",
         "gather g --agent lead --from a,b-% --at-least 1 --timeout 50ms");
-    assertThat(run("stats").out()).containsPattern("Costliest agent: b .* in partial gathers");
+    assertThat(run("stats").out()).containsPattern("Costliest agent: b cost the others");
   }
 
   @Test

@@ -45,9 +45,9 @@ class StatsTest {
         .containsPattern("\n4 +1 +0 +2 +1 +66\\.67%\n")
         .containsPattern("Wait time: median \\S+, p95 \\S+, max \\S+\n")
         .containsPattern("Period: since the oldest recorded wait, \\S+ ago\n")
-        .containsPattern("LAST TO ARRIVE +TIMES +TOTAL WAIT\nb +2 +\\S+\n")
+        .containsPattern("WAITED FOR +TOTAL WAIT .*\nb +\\S+\n")
         .contains(
-            "1 registered agent: 1 ALIVE\nLast reported status: 1 ACTIVE\nCapabilities: review (1)\n")
+            "1 registered agent: 1 ALIVE; last reported status: 1 ACTIVE\nCapabilities: review (1)\n")
         .contains("Journals: 3 current\nDurability: power\n");
     assertThat(tool.run("stats").err()).isEmpty();
     assertThat(ran.code()).isZero();
@@ -93,18 +93,18 @@ class StatsTest {
   }
 
   @Test
-  void noAgentIsTheCostliestWhileAnOpenWaitHasCostMore() throws IOException {
+  void anOpenWaitCountsTowardTheCostliestAgent() throws IOException {
     PastWaits waits = new PastWaits(directory).arrive("p", List.of("a", "b"), 2);
     assertThat(waits.tool().run("stats").out()).contains("Costliest agent: b ");
     waits.arrive("q", List.of("b", "a"), 1).pause(Duration.ofSeconds(20));
-    assertThat(waits.tool().run("stats").out()).doesNotContain("Costliest");
+    assertThat(waits.tool().run("stats").out()).contains("Costliest agent: a ");
   }
 
   @Test
   void aSumOverTheWaitingAgentsIsCalledOne() throws IOException {
     Tool past = new PastWaits(directory).arrive("p", List.of("a", "b", "c"), 3).tool();
     assertThat(past.run("stats").out())
-        .contains("c cost the others 2s in total", "summed over all waiting agents");
+        .contains("c cost the others 2.5s in total", "summed over all waiting agents");
   }
 
   @Test
@@ -121,6 +121,8 @@ class StatsTest {
             "stragglers",
             "costliestCauses",
             "costliestAgents",
+            "waitedFor",
+            "longestWaits",
             "agents",
             "storeHealth",
             "healthy",

@@ -28,6 +28,8 @@ public record AnswerSchema(String name) {
   /** The fields that only gathers, jobs, teams and deserted waits have. */
   private static final Set<String> OPTIONAL =
       Set.of(
+          "waitedFor",
+          "longestWaits",
           "dropped",
           "errorDetails",
           "gather",

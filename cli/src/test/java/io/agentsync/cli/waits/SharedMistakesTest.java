@@ -93,7 +93,7 @@ class SharedMistakesTest {
     }
 
     assertThat(run("stats").out()).contains("Waited longest for: slow at g (44s in total)\n");
-    assertThat(run("stats -v").out()).containsPattern("CAUSED BY.*\nearly +1 +0s");
+    assertThat(run("stats -v").out()).containsPattern("WAITED FOR.*\nslow +44s\n\n");
   }
 
   @Test

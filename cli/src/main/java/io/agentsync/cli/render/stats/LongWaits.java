@@ -25,7 +25,7 @@ record LongWaits(List<ChargedWait> waits) {
     if (waits.isEmpty()) {
       return List.of();
     }
-    Table table = new Table("UTC", "LONG WAIT", "TOOK", "FOR", "WHY", "END");
+    Table table = new Table("UTC", "LONGEST WAITS", "TOOK", "FOR", "WHY", "END");
     for (ChargedWait wait :
         waits.stream().sorted(Comparator.comparing(it -> it.heading().began())).toList()) {
       Heading heading = wait.heading();

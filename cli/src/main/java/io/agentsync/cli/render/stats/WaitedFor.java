@@ -26,12 +26,11 @@ record WaitedFor(WaitCosts costs) {
 
   private record Row(String name, Duration time) {}
 
-  /** Returns the rows, the costliest first, without those that would show as zero. */
+  /** Returns the rows, the costliest first. */
   private List<Row> rows(Function<ScopedName, String> labels) {
     Map<String, Duration> totals = new TreeMap<>();
     costs.byAgent().forEach((agent, it) -> totals.merge(labels.apply(agent), it, Duration::plus));
     return totals.entrySet().stream()
-        .filter(it -> it.getValue().toMillis() > 0)
         .sorted(Map.Entry.<String, Duration>comparingByValue().reversed())
         .map(it -> new Row(it.getKey(), it.getValue()))
         .toList();
@@ -78,7 +77,7 @@ record WaitedFor(WaitCosts costs) {
         style.plain(
             "Total by sync point: "
                 + Phrases.each(costs.costliest(), WaitedFor::atSyncPoint)
-                + (more > 0 ? " and %d more".formatted(more) : "")),
+                + (more > 0 ? "; and %d more".formatted(more) : "")),
         2);
   }
 
@@ -94,7 +93,7 @@ record WaitedFor(WaitCosts costs) {
     if (rows.isEmpty()) {
       return List.of();
     }
-    Table table = new Table("WAITED FOR", "TOTAL WAIT, SUMMED OVER ALL WAITERS");
+    Table table = new Table("WAITED FOR", "TOTAL WAIT (summed over all waiting agents)");
     for (Row row : rows.stream().limit(ROWS).toList()) {
       table.row(Table.shortened(Tone.STRONG, row.name), Table.cell(TimeText.exact(row.time)));
     }
@@ -111,6 +110,7 @@ record WaitedFor(WaitCosts costs) {
         .put(
             "waitedFor",
             rows(ScopedName::id).stream()
+                .filter(it -> it.time.toMillis() > 0)
                 .map(it -> new JsonFields().put("agent", it.name).seconds("seconds", it.time))
                 .toList());
   }
