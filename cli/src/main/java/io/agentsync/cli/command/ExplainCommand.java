@@ -52,7 +52,12 @@ import picocli.CommandLine.Parameters;
         With --job or --run and no ID, shows the job's waits, errors and results, and
         the step that took the most time. The beginning of its name is enough, except
         in formats for programs. With -v, nothing is left out to fit the screen, and
-        -o html draws a waterfall. With an ID, shows that sync point event by event.
+        -o html draws a waterfall.
+
+        With an ID, shows that sync point event by event. The table keeps the latest
+        generation and the ten longest waits that failed, were repaired or were slow,
+        and folds each run of five or more other generations into one line. -v, ID#N
+        and the formats for programs fold nothing.
 
         The history remains available after `cleanup`, until the history itself is
         deleted. Exits with 1 if the job or the latest generation failed, or if a
@@ -226,9 +231,9 @@ final class ExplainCommand extends Subcommand<ExitCode> {
     }
   }
 
-  private static Story select(AgentSynchronizer synchronizer, Story all, GenerationId wanted) {
+  private Story select(AgentSynchronizer synchronizer, Story all, GenerationId wanted) {
     if (!wanted.named()) {
-      return all;
+      return call.verbose() ? all.unfolded() : all;
     }
     Story one = all.only(wanted.generation());
     if (one.lines().isEmpty()) {

@@ -164,30 +164,34 @@ public final class Table {
    * width, or moves below its row if the other columns leave too little room.
    */
   public List<String> wrapped(TextStyle style) {
+    return wrappedRows(style).stream().flatMap(List::stream).toList();
+  }
+
+  /** Returns the lines of {@link #wrapped} for each row, the header first. */
+  public List<List<String>> wrappedRows(TextStyle style) {
     if (style.width().isEmpty()) {
-      return lines(style);
+      return lines(style).stream().map(List::of).toList();
     }
     int room = style.width().getAsInt();
     int last = rows.get(0).size() - 1;
     List<String> whole = lines(style.unlimited(false));
     if (whole.stream().allMatch(line -> TextWidth.of(line) <= room)) {
-      return lines(style);
+      return lines(style).stream().map(List::of).toList();
     }
     int start = whole.get(0).length() - header(last).length();
     if (room - start >= LEAST) {
-      List<String> lines = new ArrayList<>();
-      for (String line : lines(style.unlimited(style.colour()))) {
-        lines.addAll(TextWrapper.column(line, room, start));
-      }
-      return lines;
+      return lines(style.unlimited(style.colour())).stream()
+          .map(line -> TextWrapper.column(line, room, start))
+          .toList();
     }
     hide(header(last));
     List<String> others = lines(style);
-    List<String> lines = new ArrayList<>(style.wrap(others.get(0)));
+    List<List<String>> lines = new ArrayList<>();
+    lines.add(style.wrap(others.get(0)));
     for (int i = 1; i < rows.size(); i++) {
       Cell prose = rows.get(i).get(last);
-      lines.addAll(style.wrap(others.get(i)));
-      lines.addAll(style.wrap(BELOW + style.paint(prose.tone(), prose.text())));
+      lines.add(
+          style.wrap(List.of(others.get(i), BELOW + style.paint(prose.tone(), prose.text()))));
     }
     return lines;
   }

@@ -2,6 +2,7 @@ package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.follow.JournalHistory;
 import io.agentsync.internal.history.JournalExplainer;
+import io.agentsync.internal.history.StoryFolds;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JournalTranscript;
@@ -35,6 +36,7 @@ final class WaitStory {
       FailureCollector failures) {
     Set<Long> succeeded = new HashSet<>();
     Map<Long, Long> rounds = new HashMap<>();
+    StoryFolds folds = new StoryFolds();
     for (JournalTranscript journal : history.journals()) {
       if (journal.counts()) {
         SyncPoint state = journal.state();
@@ -43,6 +45,7 @@ final class WaitStory {
             .forEach(it -> succeeded.add(it.number()));
         for (Generation generation : state.generations()) {
           generation.asPhase().ifPresent(it -> rounds.put(generation.number(), it.round()));
+          folds.add(generation, jobs.standingOf(name, generation));
         }
         failures.accept(name, state);
       }
@@ -68,6 +71,6 @@ final class WaitStory {
     Standing standing = newest.map(it -> jobs.standingOf(name, it)).orElse(Standing.ORDINARY);
     return lines.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Story(story, lines, failed, succeeded, rounds, standing));
+        : Optional.of(new Story(story, lines, failed, succeeded, rounds, standing, folds.result()));
   }
 }

@@ -17,6 +17,7 @@ import java.util.Set;
  * @param succeeded the numbers of the generations that ended with success
  * @param rounds the round of each generation that is an attempt at a phase
  * @param standing the standing of the newest generation
+ * @param folds the runs of generations that a table need not list, oldest first
  */
 public record Story(
     SyncStory story,
@@ -24,7 +25,8 @@ public record Story(
     List<WaitHistory.Failed> failures,
     Set<Long> succeeded,
     Map<Long, Long> rounds,
-    Standing standing) {
+    Standing standing,
+    List<Fold> folds) {
 
   /** Returns the part of the story that is about one generation. */
   public Story only(long generation) {
@@ -36,7 +38,17 @@ public record Story(
         failures.stream().filter(it -> part.failures().contains(it.generation())).toList(),
         succeeded,
         rounds,
-        standing);
+        standing,
+        List.of());
+  }
+
+  /** Returns the same story without folds. */
+  public Story unfolded() {
+    return new Story(story, lines, failures, succeeded, rounds, standing, List.of());
+  }
+
+  public boolean isFolded(long generation) {
+    return folds.stream().anyMatch(it -> it.first() <= generation && generation <= it.last());
   }
 
   public Optional<Long> roundOf(long generation) {
@@ -45,4 +57,7 @@ public record Story(
 
   /** A line, and the parts of its meaning. */
   public record Line(StoryLine line, Text meaning) {}
+
+  /** The generations from {@code first} to {@code last}, and how many of them have failed. */
+  public record Fold(long first, long last, long failed) {}
 }

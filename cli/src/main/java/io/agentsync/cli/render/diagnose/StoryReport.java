@@ -21,13 +21,16 @@ import io.agentsync.model.report.FanOutStage;
 import io.agentsync.model.report.Outcomes;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.Story;
+import io.agentsync.model.report.Story.Fold;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -37,7 +40,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The history of a sync point, one line per record.
+ * The history of a sync point, one line per record. The table has one line for each {@link Fold}.
  *
  * @param gather present if the sync point is a gather
  * @param stage present if it is a step or a fan-out
@@ -65,7 +68,8 @@ public record StoryReport(
     Table table =
         new Table(
             "ROUND", "GEN", narrow ? "TIME (UTC)" : "TIME", "OFFSET", "EVENT", "BY", "MEANING");
-    for (Story.Line each : history.lines()) {
+    List<Story.Line> shown = shownLines();
+    for (Story.Line each : shown) {
       StoryLine line = each.line();
       table.row(
           Table.cell(history.roundOf(line.generation()).map(String::valueOf).orElse("-")),
@@ -82,15 +86,57 @@ public record StoryReport(
       // The generation stays, because ID#N needs it.
       table.hide("OFFSET");
     }
-    lines.addAll(table.wrapped(style));
+    lines.addAll(withFolds(table.wrappedRows(style), shown, style));
     lines.add("");
-    lines.addAll(failures(style));
+    lines.addAll(failures(shown, style));
     lines.addAll(style.wrap(style.plain(sentence().in(scope))));
     return lines;
   }
 
-  /** Explains each failed generation. At a phase, the last failed attempt stands for its round. */
-  private List<String> failures(TextStyle style) {
+  /** Returns the lines outside the folds. The start of a journal is folded with the line before. */
+  private List<Story.Line> shownLines() {
+    List<Story.Line> shown = new ArrayList<>();
+    boolean folded = false;
+    for (Story.Line each : history.lines()) {
+      if (!each.line().what().equals("journal")) {
+        folded = history.isFolded(each.line().generation());
+      }
+      if (!folded) {
+        shown.add(each);
+      }
+    }
+    return shown;
+  }
+
+  /** Puts each fold before the first row that has had an effect on a later generation. */
+  private List<String> withFolds(List<List<String>> rows, List<Story.Line> shown, TextStyle style) {
+    List<String> lines = new ArrayList<>(rows.get(0));
+    Deque<Fold> folds = new ArrayDeque<>(history.folds());
+    for (int i = 0; i < shown.size(); i++) {
+      StoryLine next = shown.get(i).line();
+      while (!folds.isEmpty() && next.counts() && folds.element().last() < next.generation()) {
+        lines.addAll(style.wrap(line(folds.remove(), style)));
+      }
+      lines.addAll(rows.get(i + 1));
+    }
+    return lines;
+  }
+
+  private String line(Fold fold, TextStyle style) {
+    String failed =
+        history.roundOf(fold.last()).isEmpty()
+            ? fold.failed() + " failed"
+            : Phrases.count(fold.failed(), "failed attempt");
+    return style.paint(Tone.MUTED, "... generations " + fold.first() + " to " + fold.last())
+        + (fold.failed() == 0 ? "" : style.paint(Tone.BAD, " (" + failed + ")"))
+        + style.paint(Tone.MUTED, "; add -v to see them");
+  }
+
+  /**
+   * Explains each failed generation that is shown. At a phase, the last failed attempt stands for
+   * its round.
+   */
+  private List<String> failures(List<Story.Line> shown, TextStyle style) {
     Map<String, List<WaitHistory.Failed>> byName = new LinkedHashMap<>();
     history
         .failures()
@@ -99,6 +145,10 @@ public record StoryReport(
                 byName
                     .computeIfAbsent(name(it.generation().number()), any -> new ArrayList<>())
                     .add(it));
+    byName
+        .keySet()
+        .retainAll(
+            shown.stream().map(it -> name(it.line().generation())).collect(Collectors.toSet()));
     Set<String> completed =
         history.succeeded().stream().map(this::name).collect(Collectors.toSet());
     List<String> lines = new ArrayList<>();

@@ -1,0 +1,150 @@
+package io.agentsync.internal.history;
+
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.PhaseAttempt;
+import io.agentsync.model.report.Story.Fold;
+import io.agentsync.model.report.WaitStatus.Standing;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds the runs of generations that the table of {@code explain} folds into one line each. It
+ * keeps the latest wait, and the longest of the {@link NotableWaits}.
+ *
+ * <p>A wait at a phase can have hundreds of attempts, so only its first and last attempts are kept,
+ * and those that an operator has repaired.
+ *
+ * <p>This class is not thread-safe.
+ */
+public final class StoryFolds {
+
+  /** The help of {@code explain} states both figures. */
+  private static final int SHORTEST_RUN = 5;
+
+  private static final int MOST_NOTABLE = 10;
+
+  private final List<Wait> waits = new ArrayList<>();
+
+  /**
+   * One generation.
+   *
+   * @param waited the length of its wait so far, including earlier attempts; empty while it is open
+   */
+  private record Attempt(
+      long number, boolean failed, boolean repaired, Optional<Duration> waited) {}
+
+  /** One generation or, at a phase, all attempts of one wait. */
+  private record Wait(List<Attempt> attempts) {
+    Attempt last() {
+      return attempts.get(attempts.size() - 1);
+    }
+
+    Duration length() {
+      return last().waited().orElse(Duration.ZERO);
+    }
+
+    boolean standsOut(Duration median) {
+      return last().failed()
+          || attempts.stream().anyMatch(Attempt::repaired)
+          || NotableWaits.isSlow(length(), median);
+    }
+
+    void keepIn(Set<Long> kept) {
+      kept.add(attempts.get(0).number());
+      kept.add(last().number());
+      attempts.stream().filter(Attempt::repaired).forEach(it -> kept.add(it.number()));
+    }
+  }
+
+  /** Adds the next generation. One that was called off has not failed, and has no length. */
+  public void add(Generation generation, Standing standing) {
+    boolean continues =
+        generation.asPhase().filter(PhaseAttempt::isRetry).isPresent()
+            && !waits.isEmpty()
+            && latest().last().number() == generation.number() - 1;
+    if (!continues) {
+      waits.add(new Wait(new ArrayList<>()));
+    }
+    Attempt attempt =
+        new Attempt(
+            generation.number(),
+            !standing.calledOff() && NotableWaits.hasFailed(generation),
+            NotableWaits.wasRepaired(generation),
+            standing.calledOff() ? Optional.empty() : waited(generation));
+    latest().attempts().add(attempt);
+  }
+
+  private Wait latest() {
+    return waits.get(waits.size() - 1);
+  }
+
+  /** A generation that everyone has given up no longer has a first arrival. */
+  private static Optional<Duration> waited(Generation generation) {
+    return generation
+        .end()
+        .flatMap(
+            end ->
+                generation
+                    .waitingSince()
+                    .map(since -> since.elapsedUntil(end.at()))
+                    .or(() -> longestGivenUp(generation)));
+  }
+
+  private static Optional<Duration> longestGivenUp(Generation generation) {
+    return generation
+        .givenUp()
+        .flatMap(it -> it.waited().values().stream().max(Comparator.naturalOrder()));
+  }
+
+  /** Returns the folds, oldest first. */
+  public List<Fold> result() {
+    Set<Long> kept = kept();
+    List<Fold> folds = new ArrayList<>();
+    List<Attempt> run = new ArrayList<>();
+    for (Wait wait : waits) {
+      for (Attempt attempt : wait.attempts()) {
+        boolean keep = kept.contains(attempt.number());
+        // The generations of an unreadable journal are unknown, so no fold may claim them.
+        boolean gap = !run.isEmpty() && run.get(run.size() - 1).number() != attempt.number() - 1;
+        if (keep || gap) {
+          if (run.size() >= SHORTEST_RUN) {
+            folds.add(fold(run));
+          }
+          run.clear();
+        }
+        if (!keep) {
+          run.add(attempt);
+        }
+      }
+    }
+    return folds;
+  }
+
+  private static Fold fold(List<Attempt> run) {
+    long failed = run.stream().filter(Attempt::failed).count();
+    return new Fold(run.get(0).number(), run.get(run.size() - 1).number(), failed);
+  }
+
+  private Set<Long> kept() {
+    Duration median =
+        NotableWaits.median(waits.stream().flatMap(it -> it.last().waited().stream()).toList());
+    Set<Long> kept = new HashSet<>();
+    waits.stream()
+        .filter(it -> it.standsOut(median))
+        .sorted(
+            Comparator.comparing(Wait::length)
+                .thenComparingLong(it -> it.last().number())
+                .reversed())
+        .limit(MOST_NOTABLE)
+        .forEach(it -> it.keepIn(kept));
+    if (!waits.isEmpty()) {
+      latest().keepIn(kept);
+    }
+    return kept;
+  }
+}
