@@ -84,6 +84,18 @@ class LongStoryTest {
   }
 
   @Test
+  void theFailedAttemptsOfAGatherStandOut_evenAfterACancel() throws IOException {
+    QuickStore.create(store);
+    for (int i = 0; i < 6; i++) {
+      assertThat(run("deliver g --job j --agent w --fail boom").code()).isZero();
+      assertThat(run("gather g --job j --agent lead --from w").code()).isEqualTo(1);
+      assertThat(run("reopen --job j").code()).isZero();
+    }
+    assertThat(run("cancel --job j --no-input").code()).isZero();
+    assertThat(run("explain g --job j").out()).contains("boom").doesNotContain("... generations");
+  }
+
+  @Test
   void aDamagedRecordIsNeverFolded() throws IOException {
     play("3 passed 1");
     journal.append("\n{'kind':'arrive'}\n");
@@ -95,11 +107,11 @@ class LongStoryTest {
   void theStartsOfJournalsAreFoldedToo() throws IOException {
     QuickStore.create(store);
     for (int i = 0; i < 7; i++) {
-      assertThat(tool().run("sync", "p", "--agent=a", "--with=a").code()).isZero();
+      assertThat(run("sync p --agent a --with a").code()).isZero();
       now = now.plusSeconds(60);
-      assertThat(tool().run("cleanup").code()).isZero();
+      assertThat(run("cleanup").code()).isZero();
     }
-    assertThat(tool().run("explain", "p").out()).containsOnlyOnce("started journal");
+    assertThat(run("explain p").out()).containsOnlyOnce("started journal");
   }
 
   @ParameterizedTest
@@ -125,13 +137,14 @@ class LongStoryTest {
     Files.writeString(
         Files.createDirectories(store.resolve("syncpoints")).resolve("p.jsonl"),
         journal.toString().replace('\'', '"'));
-    return tool().run(("explain " + arguments).split(" ")).lines();
+    return run("explain " + arguments).lines();
   }
 
-  private Tool tool() {
+  private Tool.Ran run(String line) {
     return Tool.in(Map.of("AGENT_SYNC_STORE", store.toString(), "COLUMNS", "80", "NO_COLOR", "1"))
         .onTerminal()
-        .at(now);
+        .at(now)
+        .run(line.split(" ", -1));
   }
 
   private void play(String steps) {

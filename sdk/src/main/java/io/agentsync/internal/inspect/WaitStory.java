@@ -1,5 +1,6 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.diagnosis.CanceledJob;
 import io.agentsync.internal.follow.JournalHistory;
 import io.agentsync.internal.history.JournalExplainer;
 import io.agentsync.internal.history.StoryFolds;
@@ -14,6 +15,7 @@ import io.agentsync.model.SyncStory;
 import io.agentsync.model.report.Story;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitStatus.Standing;
+import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,6 +36,7 @@ final class WaitStory {
       Moment now,
       JobIndex jobs,
       FailureCollector failures) {
+    Scope scope = SyncSpaces.scopeOf(name.space());
     Set<Long> succeeded = new HashSet<>();
     Map<Long, Long> rounds = new HashMap<>();
     StoryFolds folds = new StoryFolds();
@@ -45,7 +48,8 @@ final class WaitStory {
             .forEach(it -> succeeded.add(it.number()));
         for (Generation generation : state.generations()) {
           generation.asPhase().ifPresent(it -> rounds.put(generation.number(), it.round()));
-          folds.add(generation, jobs.standingOf(name, generation));
+          // A failure must not vanish into a fold because its job was canceled later.
+          folds.add(generation, CanceledJob.standingOf(generation, scope, /* canceled= */ false));
         }
         failures.accept(name, state);
       }
@@ -53,10 +57,7 @@ final class WaitStory {
     List<Story.Line> lines = new ArrayList<>();
     history
         .journals()
-        .forEach(
-            journal ->
-                lines.addAll(
-                    JournalExplainer.explain(journal, SyncSpaces.scopeOf(name.space()), now)));
+        .forEach(journal -> lines.addAll(JournalExplainer.explain(journal, scope, now)));
     history.unreadable().forEach(problem -> lines.add(JournalExplainer.unreadable(problem)));
     Optional<Generation> newest = history.newest().flatMap(reading -> reading.state().newest());
     List<WaitHistory.Failed> failed = failures.take();
