@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -40,7 +40,7 @@ import java.util.function.Function;
 public final class WaitCharges {
 
   /** Leaves room to add a deadline to any time. */
-  private static final Duration LONGEST = Duration.ofNanos(Long.MAX_VALUE / 4);
+  private static final long MOST_SECONDS = TimeUnit.NANOSECONDS.toSeconds(Long.MAX_VALUE / 8);
 
   /**
    * An arrival that its caller has not withdrawn, so that its process may have been killed.
@@ -80,6 +80,8 @@ public final class WaitCharges {
     DEAD
   }
 
+  private static final int STATES = State.values().length;
+
   private record Change(long at, String agent, State state, int by) {}
 
   /**
@@ -103,7 +105,7 @@ public final class WaitCharges {
   private final List<Change> changes = new ArrayList<>();
   private final List<Waiter> waiters = new ArrayList<>();
   private Optional<Moment> began = Optional.empty();
-  private long end;
+  private final long end;
 
   /**
    * Follows the agents through a wait.
@@ -112,17 +114,17 @@ public final class WaitCharges {
    */
   public WaitCharges(List<Barrier> attempts, Moment now) {
     this.origin = attempts.get(0).first().map(Arrive::at).orElse(attempts.get(0).openedAt());
+    this.end = endOf(attempts.get(attempts.size() - 1), now);
     List<Call> calls = new ArrayList<>();
     long required = Long.MIN_VALUE;
     for (int i = 0; i < attempts.size(); i++) {
       Barrier attempt = attempts.get(i);
-      end = endOf(attempt, now);
       long next = i + 1 < attempts.size() ? at(attempts.get(i + 1).openedAt()) : Long.MAX_VALUE;
       for (String agent : awaitedIn(attempt)) {
         add(agent, State.REQUIRED, required, next);
       }
       required = next;
-      addCalls(attempt, calls);
+      addCalls(attempt, endOf(attempt, now), calls);
       for (Excuse excuse : attempt.allExcuses()) {
         add(excuse.agent(), State.PRESENT, at(excuse.at()), endOfExcuse(attempts, i));
       }
@@ -168,10 +170,10 @@ public final class WaitCharges {
     return attempt.end().filter(it -> PhaseAttempt.isRepeatedAfter(it.outcome())).isPresent();
   }
 
-  private void addCalls(Barrier attempt, List<Call> calls) {
+  private void addCalls(Barrier attempt, long over, List<Call> calls) {
     for (Departure left : attempt.departures()) {
       Moment arrived = left.withdrawal().arrived();
-      long until = Math.min(at(left.withdrawal().at()), end);
+      long until = Math.min(at(left.withdrawal().at()), over);
       calls.add(
           new Call(
               left.agent(),
@@ -187,7 +189,7 @@ public final class WaitCharges {
     for (Arrive claim : attempt.claims()) {
       if (attempt.counts(claim)) {
         // Without a session, nobody is there to end the generation at its deadline.
-        long until = claim.session().isPresent() ? end : Math.min(end, deadlineOf(attempt));
+        long until = claim.session().isPresent() ? over : Math.min(over, deadlineOf(attempt));
         calls.add(
             new Call(
                 claim.agent(),
@@ -230,22 +232,24 @@ public final class WaitCharges {
     add(changes, agent, state, from, until);
   }
 
-  private static void add(List<Change> to, String agent, State state, long from, long until) {
-    if (until > from) {
+  /** All states are over at the end, which therefore needs no changes. */
+  private void add(List<Change> to, String agent, State state, long from, long until) {
+    if (from < Math.min(until, end)) {
       to.add(new Change(from, agent, state, 1));
-      to.add(new Change(until, agent, state, -1));
+      if (until < end) {
+        to.add(new Change(until, agent, state, -1));
+      }
     }
   }
 
   private long at(Moment moment) {
-    return nanos(
-        origin.until(moment).orElseGet(() -> Duration.between(origin.wall(), moment.wall())));
+    Duration since = origin.until(moment).orElse(null);
+    return nanos(since == null ? Duration.between(origin.wall(), moment.wall()) : since);
   }
 
   private static long nanos(Duration time) {
-    return time.abs().compareTo(LONGEST) <= 0
-        ? time.toNanos()
-        : LONGEST.toNanos() * (time.isNegative() ? -1 : 1);
+    long seconds = Math.max(-MOST_SECONDS, Math.min(time.getSeconds(), MOST_SECONDS));
+    return TimeUnit.SECONDS.toNanos(seconds) + time.getNano();
   }
 
   /** Returns the time of the first arrival; empty if nobody has arrived. */
@@ -285,6 +289,7 @@ public final class WaitCharges {
     all.sort(Comparator.comparingLong(Change::at));
     Sweep sweep = new Sweep();
     all.forEach(sweep::apply);
+    sweep.finish(end);
     return new Result(sweep.charges(roots), rounded(sweep.unattended));
   }
 
@@ -294,7 +299,7 @@ public final class WaitCharges {
 
   /** What one agent is doing, and what it has added up to. */
   private static final class Account {
-    final int[] states = new int[State.values().length];
+    final int[] states = new int[STATES];
     double waited;
     double charged;
 
@@ -326,14 +331,23 @@ public final class WaitCharges {
 
     private double unattended;
 
-    void apply(Change change) {
+    private void advance(long to) {
       if (waiting > 0) {
-        attended += (double) (change.at - now);
-        share += missing == 0 ? 0 : (double) (change.at - now) * waiting / missing;
+        attended += (double) (to - now);
+        share += missing == 0 ? 0 : (double) (to - now) * waiting / missing;
       } else if (dead > 0) {
-        unattended += (double) (change.at - now);
+        unattended += (double) (to - now);
       }
-      now = change.at;
+      now = to;
+    }
+
+    void finish(long end) {
+      advance(end);
+      accounts.values().forEach(account -> count(account, -1));
+    }
+
+    void apply(Change change) {
+      advance(change.at);
       Account account = accounts.computeIfAbsent(change.agent, any -> new Account());
       count(account, -1);
       account.states[change.state.ordinal()] += change.by;
@@ -353,7 +367,7 @@ public final class WaitCharges {
     }
 
     Map<String, Duration> charges(Roots roots) {
-      Map<String, Duration> charges = new TreeMap<>();
+      Map<String, Duration> charges = new HashMap<>();
       if (roots.agents.isEmpty()) {
         accounts.forEach((agent, account) -> charges.put(agent, rounded(account.charged)));
       } else {

@@ -7,6 +7,7 @@ import io.agentsync.internal.history.CountedGeneration;
 import io.agentsync.internal.history.NotableWaits;
 import io.agentsync.internal.history.WaitCharges;
 import io.agentsync.internal.history.WaitCharges.Roots;
+import io.agentsync.internal.history.WaitCharges.Waiter;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,7 +111,7 @@ final class ChargeCollector {
     if (isInDoubt(wait)) {
       aside.add(wait);
     } else {
-      charge(wait);
+      charge(wait, waiter -> Optional.empty());
     }
     if (aside.size() >= MOST_ASIDE) {
       chargeThoseAside();
@@ -122,13 +124,12 @@ final class ChargeCollector {
 
   private void chargeThoseAside() {
     aside.forEach(wait -> wait.charges.waiters().forEach(it -> lives.announce(wait.heading, it)));
-    aside.forEach(this::charge);
+    aside.forEach(wait -> charge(wait, waiter -> lives.killedAfter(wait.heading, waiter)));
     aside.clear();
   }
 
-  private void charge(Uncharged wait) {
-    WaitCharges.Result result =
-        wait.charges.charge(wait.roots, waiter -> lives.killedAfter(wait.heading, waiter));
+  private void charge(Uncharged wait, Function<Waiter, Optional<Moment>> killed) {
+    WaitCharges.Result result = wait.charges.charge(wait.roots, killed);
     results.accept(new ChargedWait(wait.heading, result.charges(), result.unattended()));
   }
 

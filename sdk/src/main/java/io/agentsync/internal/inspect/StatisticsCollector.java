@@ -245,6 +245,12 @@ public final class StatisticsCollector {
       archivedJournals++;
       historyBytes += reading.bytes();
       count(reading);
+      if (!timed && generations.size() > 1) {
+        // A long history would fill the heap. The last generation may yet turn out to be retried.
+        List<CountedGeneration> settled = generations.subList(0, generations.size() - 1);
+        add(new CountedWait(wait, settled, List.of(), List.of()));
+        settled.clear();
+      }
     }
 
     private void count(Reading<SyncPoint> reading) {

@@ -20,6 +20,7 @@ import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
+import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.ChargedWait;
 import io.agentsync.model.report.ChargedWait.Heading;
@@ -66,15 +67,14 @@ final class WaiterLives {
 
   /** Notes the records of a generation as signs of life. */
   void noteSigns(Barrier generation) {
-    End end = generation.end().orElse(null);
+    // Any other end is a record of its own, which one of the waiters may have written.
+    End end = generation.end().filter(it -> it.outcome() != SyncOutcome.COMPLETED).orElse(null);
     for (Arrive claim : generation.claims()) {
       String session = claim.session().orElse(null);
       if (session == null) {
         continue;
       }
-      if (end != null
-          && !end.op().equals(claim.op())
-          && new OperationIds(session).isOwn(end.op())) {
+      if (end != null && new OperationIds(session).isOwn(end.op())) {
         noteSign(session, end.at());
       } else if (!claim.caller().equals(Caller.SCRIPT) || claim.membership().isPresent()) {
         // Each sync is a session with one arrival, which would only fill the memory.
@@ -84,7 +84,7 @@ final class WaiterLives {
   }
 
   private void noteSign(String session, Moment at) {
-    lastRecords.merge(session, at, WaiterLives::later);
+    lastRecords.merge(session, at, (one, next) -> next.wall().isBefore(one.wall()) ? one : next);
   }
 
   private static Moment later(Moment one, Moment other) {

@@ -353,8 +353,11 @@ public final class Barrier extends Generation {
   /** All others have waited for the last agent since the one before it arrived. */
   @Override
   public Optional<Straggler> straggler() {
-    Set<String> agents = new HashSet<>();
-    List<Arrive> arrivals = claims().stream().filter(claim -> agents.add(claim.agent())).toList();
+    List<Arrive> arrivals = new ArrayList<>(claims());
+    if (hasRepeatedArrivals()) {
+      Set<String> agents = new HashSet<>();
+      arrivals.removeIf(claim -> !agents.add(claim.agent()));
+    }
     int others = arrivals.size() - 1;
     if (others <= 0) {
       return Optional.empty();
