@@ -80,8 +80,6 @@ public final class WaitCharges {
     DEAD
   }
 
-  private static final int STATES = State.values().length;
-
   private record Change(long at, String agent, State state, int by) {}
 
   /**
@@ -299,16 +297,14 @@ public final class WaitCharges {
 
   /** What one agent is doing, and what it has added up to. */
   private static final class Account {
-    final int[] states = new int[STATES];
+    int required;
+    int present;
+    int calls;
     double waited;
     double charged;
 
-    boolean is(State state) {
-      return states[state.ordinal()] > 0;
-    }
-
     boolean isMissing() {
-      return is(State.REQUIRED) && !is(State.PRESENT);
+      return required > 0 && present == 0;
     }
   }
 
@@ -350,13 +346,17 @@ public final class WaitCharges {
       advance(change.at);
       Account account = accounts.computeIfAbsent(change.agent, any -> new Account());
       count(account, -1);
-      account.states[change.state.ordinal()] += change.by;
+      switch (change.state) {
+        case REQUIRED -> account.required += change.by;
+        case PRESENT -> account.present += change.by;
+        case WAITING -> account.calls += change.by;
+        case DEAD -> dead += change.by;
+      }
       count(account, 1);
-      dead += change.state == State.DEAD ? change.by : 0;
     }
 
     private void count(Account account, int sign) {
-      if (account.is(State.WAITING)) {
+      if (account.calls > 0) {
         waiting += sign;
         account.waited -= sign * attended;
       }
