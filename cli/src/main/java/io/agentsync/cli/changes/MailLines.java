@@ -10,6 +10,8 @@ import io.agentsync.internal.alert.Changes.News;
 import io.agentsync.internal.alert.CheckResult;
 import io.agentsync.internal.alert.Memory.Words;
 import io.agentsync.internal.alert.ProblemKey;
+import io.agentsync.model.SyncState;
+import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
@@ -19,6 +21,7 @@ import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Text;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -29,7 +32,9 @@ final class MailLines {
   private final CheckResult check;
   private final ShownNames names;
 
-  /** What has become of the waits and agents that can be read. */
+  private final Map<ProblemKey, WaitStatus> waits = new HashMap<>();
+
+  /** What has become of the agents that can be read, and of the failures that are forgotten. */
   private final Map<ProblemKey, String> outcomes = new HashMap<>();
 
   MailLines(CheckResult check) {
@@ -41,19 +46,41 @@ final class MailLines {
           agent.canceled() ? " (canceled)" : agent.stopped() ? " (stopped)" : "");
     }
     for (WaitStatus wait : check.found().points()) {
-      outcomes.put(ProblemKey.of(ProblemKey.Kind.WAIT, wait.name()), outcome(wait));
+      waits.put(ProblemKey.of(ProblemKey.Kind.WAIT, wait.name()), wait);
     }
     for (Incident each : check.verdict().forgotten()) {
       outcomes.put(ProblemKey.subjectOf(each), " (a later run has succeeded)");
     }
   }
 
-  private String outcome(WaitStatus wait) {
+  private String outcome(WaitStatus wait, Instant reported) {
     if (wait.calledOff()) {
       return " (" + wait.standing().name().toLowerCase(Locale.ROOT) + ")";
     }
-    String when = wait.status().endedAt().map(it -> " " + TimeText.ago(it, check.now())).orElse("");
-    return wait.status().outcome().isPresent() ? " (%s%s)".formatted(wait.word(), when) : "";
+    Instant ended = wait.status().endedAt().orElse(null);
+    if (ended == null) {
+      return "";
+    }
+    return isTheReportedWait(wait, ended, reported)
+        ? " (%s %s)".formatted(wait.word(), TimeText.ago(ended, check.now()))
+        : " (now %s)".formatted(wait.word());
+  }
+
+  /**
+   * Returns whether the newest generation is the one that an alarm was about, or has retried it
+   * with no success in between. Busy agents may have passed many more since.
+   */
+  private static boolean isTheReportedWait(WaitStatus wait, Instant ended, Instant reported) {
+    if (wait.status().state() == SyncState.COMPLETED && ended.isBefore(reported)) {
+      return false;
+    }
+    SyncStatus first = wait.status();
+    for (int i = wait.setbacks().size() - 1; i >= 0; i--) {
+      if (wait.setbacks().get(i).generation() == first.generation() - 1) {
+        first = wait.setbacks().get(i);
+      }
+    }
+    return !first.startedAt().orElse(ended).isAfter(reported);
   }
 
   /** Returns the words by which later mails refer to an incident. */
@@ -107,9 +134,11 @@ final class MailLines {
   String of(AllClear end) {
     String gone =
         end.subject().kind() == ProblemKey.Kind.AGENT ? " (no longer registered)" : " (cleaned up)";
+    WaitStatus wait = waits.get(end.subject());
+    String outcome = wait != null ? outcome(wait, end.reported()) : end.resolved() ? "" : gone;
     return (end.resolved() ? "Resolved: " : "No longer counts: ")
         + end.text()
-        + outcomes.getOrDefault(end.subject(), end.resolved() ? "" : gone)
+        + outcomes.getOrDefault(end.subject(), outcome)
         + (end.earlier() > 0
             ? "; this also ends " + Phrases.count(end.earlier(), "earlier alarm")
             : "");

@@ -2,6 +2,7 @@ package io.agentsync.internal.alert;
 
 import io.agentsync.model.Problem;
 import io.agentsync.model.report.Incident;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 
@@ -46,8 +47,10 @@ public record Changes(
   /**
    * The end of a reported problem.
    *
+   * @param reported when its alarm was raised
    * @param resolved false if it has only been removed from the store
    * @param earlier how many earlier alarms it ends as well
    */
-  public record AllClear(ProblemKey subject, String text, boolean resolved, long earlier) {}
+  public record AllClear(
+      ProblemKey subject, String text, Instant reported, boolean resolved, long earlier) {}
 }

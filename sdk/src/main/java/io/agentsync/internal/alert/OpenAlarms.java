@@ -163,7 +163,8 @@ final class OpenAlarms {
       if (end != Absent.UNKNOWN) {
         alarms.remove(alarm.subject());
         String text = alarm.text().orElseThrow();
-        allClears.add(new AllClear(alarm.subject(), text, end == Absent.FIXED, open.earlier));
+        allClears.add(
+            new AllClear(alarm.subject(), text, alarm.at(), end == Absent.FIXED, open.earlier));
       }
     }
     mergeOldest();
