@@ -116,9 +116,13 @@ public final class Reports {
     return inspector.agents().activities(agents);
   }
 
-  /** Returns the members of some teams that have ever crashed, the latest crash first. */
-  public List<Crashes> crashes(List<Team> teams) {
-    return inspector.agents().crashes(teams);
+  /**
+   * Returns the crashes of the members of some teams at or after a time, the latest first.
+   *
+   * @param history names the members that have since been removed from these teams
+   */
+  public List<Crashes> crashes(List<Team> teams, WaitHistory history, Instant since) {
+    return inspector.agents().crashes(teams, history, since);
   }
 
   /** Returns which of the given agents are known to be suspended. */

@@ -4,6 +4,7 @@ import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Contexts;
 import io.agentsync.Phases;
+import io.agentsync.admin.Reports;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.syncpoint.IsOpenOperation;
 import io.agentsync.model.AgentSyncException;
@@ -12,11 +13,13 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Crashes;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.text.Scope;
 import io.agentsync.testing.JobProcesses;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -98,6 +101,10 @@ final class TeamProcesses implements AutoCloseable {
       Contexts.of(sync).session().run(Contexts.of(sync).point(phase), new IsOpenOperation());
     }
 
+    void heartbeat() {
+      sync.registry().heartbeat(name);
+    }
+
     void stop() {
       sync.close();
     }
@@ -174,6 +181,11 @@ final class TeamProcesses implements AutoCloseable {
 
   Team team() {
     return Team.among(operator.admin().reports().survey().points()).get(0);
+  }
+
+  List<Crashes> crashesSince(Instant since) {
+    Reports reports = operator.admin().reports();
+    return reports.crashes(List.of(team()), reports.statistics(), since);
   }
 
   /** Removes every phase that has ended, and deletes all history. */

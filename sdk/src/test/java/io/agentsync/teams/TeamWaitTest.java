@@ -190,7 +190,7 @@ class TeamWaitTest {
       bob.phases();
     }
 
-    assertThat(team.operator.admin().reports().crashes(List.of(team.team())))
+    assertThat(team.crashesSince(Instant.MIN))
         .map(it -> it.agent().id() + " " + it.count())
         .containsExactly("bob 3");
   }

@@ -350,7 +350,9 @@ final class StatsCommand extends Subcommand<Object> {
         reports.crashes(
             Team.among(points).stream()
                 .filter(it -> it.isActive() || !it.scope().isJob() || call.scope().isJob())
-                .toList()),
+                .toList(),
+            history,
+            Instant.MIN),
         call.verbose());
   }
 

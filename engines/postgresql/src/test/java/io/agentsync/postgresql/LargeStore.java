@@ -111,6 +111,14 @@ final class LargeStore {
     return this;
   }
 
+  /** Lets another process register dead agents, and die too. */
+  LargeStore restarted(Set<String> agents) {
+    try (AgentSynchronizer sync = AgentSynchronizer.open(location)) {
+      agents.forEach(it -> sync.registry().registerAgent(it, "", List.of()));
+    }
+    return this;
+  }
+
   private static void arrive(AgentSynchronizer sync, String id, String agent, Set<String> team) {
     sync.arrive(id, agent, team, SyncOptions.builder().timeout(Duration.ofHours(1)).build());
   }

@@ -9,12 +9,18 @@ import io.agentsync.model.Check;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.SyncStatistics;
+import io.agentsync.model.report.Crashes;
+import io.agentsync.model.report.PhaseStatus;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Team;
+import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.text.Scope;
 import io.agentsync.postgresql.LargeStore.Layout;
 import io.agentsync.testing.TestSize;
+import java.time.Instant;
 import java.util.EnumMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -92,6 +98,31 @@ class SurveyRoundTripsTest {
     SyncStatistics statistics = troubled(layout).within(100, SurveyRoundTripsTest::stats);
 
     assertThat(statistics.store().journals()).isEqualTo(SYNC_POINTS);
+  }
+
+  @Test
+  void theCrashesOfManyMembers() {
+    Set<String> members = names("dead-");
+    LargeStore store = new LargeStore(Layout.ONE_SPACE).withDeadAgents(MANY).restarted(members);
+    PhaseStatus phase =
+        new PhaseStatus(
+            List.of("a"),
+            members,
+            0,
+            Optional.empty(),
+            true,
+            1,
+            Optional.empty(),
+            Set.of(),
+            Set.of(),
+            Optional.empty());
+    List<Team> teams = List.of(Team.of(Scope.NONE, List.of("a"), Map.of("a", phase)));
+    WaitHistory history = store.within(50, sync -> sync.admin().reports().statistics());
+
+    List<Crashes> crashes =
+        store.within(20, sync -> sync.admin().reports().crashes(teams, history, Instant.MIN));
+
+    assertThat(crashes).hasSize(MANY).allMatch(it -> it.count() == 2);
   }
 
   private static SyncStatistics stats(AgentSynchronizer sync) {

@@ -13,6 +13,7 @@ import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Moment;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,13 +54,15 @@ final class AgentExits {
         if (running.session().isEmpty() || !running.session().equals(next.session())) {
           left(running, departed).ifPresent(exits::add);
         }
-      } else if (running != null
-          && code(running).isEmpty()
-          && !wasQueued(running)
-          && isCrash(running)
-          && hadDied(running, next)) {
+      } else if (running != null && wouldBeUnrecordedCrash(running) && hadDied(running, next)) {
         exits.add(
-            new AgentExit(running.since().wall(), endOf(running, at), true, Optional.empty()));
+            new AgentExit(
+                running.since().wall(),
+                endOf(running, at),
+                true,
+                Optional.empty(),
+                ErrorDetail.NONE,
+                running.detail().rootException().isEmpty()));
       }
       boolean recorded =
           running != null && running.since().equals(next.since()) && code(running).isPresent();
@@ -98,6 +101,11 @@ final class AgentExits {
   /** An execution that has thrown ended then, however long its agent stayed registered. */
   private static Instant endOf(Registration held, Instant replaced) {
     return held.detail().rootException().isPresent() ? held.reported().at() : replaced;
+  }
+
+  /** Returns whether the death of a registration's process is a crash that has no exit code. */
+  static boolean wouldBeUnrecordedCrash(Registration held) {
+    return code(held).isEmpty() && !wasQueued(held) && isCrash(held);
   }
 
   private static boolean isCrash(Registration ended) {

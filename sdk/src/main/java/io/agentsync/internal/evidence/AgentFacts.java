@@ -2,7 +2,6 @@ package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.codec.DamagedRecordException;
 import io.agentsync.internal.codec.UnknownFormatException;
-import io.agentsync.internal.diagnosis.EndingKind;
 import io.agentsync.internal.diagnosis.facts.AgentExit;
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
@@ -38,16 +37,12 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.TimeSource;
-import io.agentsync.model.report.Crashes;
 import io.agentsync.model.report.QuietProgram.NextRun;
-import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -430,32 +425,14 @@ public final class AgentFacts implements Facts.Registry {
    */
   public Moment lastSign(String id, RegistrationPeriod period) {
     Registration held = period.last();
-    Moment recorded = period.changes().get(period.changes().size() - 1).at();
-    Moment heartbeat = statuses.of(id, held).lastSeen(held);
-    return recorded.elapsedUntil(heartbeat).isZero() ? recorded : heartbeat;
-  }
-
-  /** Returns how often an agent has crashed, if it ever has. */
-  public Optional<Crashes> crashes(String id) {
-    // An exception that has ended its process is among the exits too.
-    Set<Instant> times = new HashSet<>();
-    exits(id).stream().filter(AgentExit::crashed).forEach(it -> times.add(it.ended()));
-    history(id).changes().stream()
-        .filter(it -> it.failure().map(EndingKind::of).equals(Optional.of(EndingKind.CRASH)))
-        .forEach(it -> times.add(it.at().wall()));
-    // The last death is not recorded until a restart, unless the process has left an exit code.
-    agent(id)
-        .filter(
-            it ->
-                it.liveness() == Liveness.DEAD
-                    && all.registration(journal(id))
-                        .map(EndingKind::ofLastStatus)
-                        .equals(Optional.of(EndingKind.CRASH))
-                    && times.stream().noneMatch(it.registeredAt()::isBefore))
-        .ifPresent(it -> times.add(it.lastSeen()));
-    return times.stream()
-        .max(Comparator.naturalOrder())
-        .map(latest -> new Crashes(new ScopedName(id, scope), times.size(), latest));
+    Moment last = statuses.of(id, held).lastSeen(held);
+    // The last change may be the head of a rotated journal, which has an older time.
+    for (AgentState.Change change : period.changes()) {
+      if (change.at().elapsedUntil(last).isZero()) {
+        last = change.at();
+      }
+    }
+    return last;
   }
 
   /** Returns an agent with all its registrations, including those in the history. */

@@ -19,15 +19,18 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Activities;
 import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.Crashes;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -209,6 +212,33 @@ public final class Registries {
       moments.addAll(in(agent.scope()).moments(agent.id()));
     }
     return new Activities(found, Sleeps.between(moments, time.now()));
+  }
+
+  /** Returns the crashes of some agents at or after a time, without the agents that have none. */
+  public List<Crashes> crashes(List<ScopedName> agents, Instant since) {
+    Map<ScopedName, CrashHistory> found = new LinkedHashMap<>();
+    for (ScopedName agent : agents) {
+      AgentFacts registry = in(agent.scope());
+      read(
+              List.of(registry.journal(agent.id())),
+              () -> Optional.of(new CrashHistory(registry, statuses, agent.id(), since)),
+              Optional.<CrashHistory>empty())
+          .ifPresent(it -> found.put(agent, it));
+    }
+    if (!store.onOneMachine()) {
+      statuses.prefetchAgents(
+          found.values().stream().flatMap(it -> it.undated().stream()).toList());
+    }
+    List<Crashes> crashes = new ArrayList<>();
+    found.forEach(
+        (agent, history) -> {
+          List<Instant> times =
+              read(List.of(in(agent.scope()).journal(agent.id())), history::times, List.of());
+          if (!times.isEmpty()) {
+            crashes.add(new Crashes(agent, times));
+          }
+        });
+    return crashes;
   }
 
   private static List<JournalName> activityJournalsOf(Collection<ScopedName> agents) {

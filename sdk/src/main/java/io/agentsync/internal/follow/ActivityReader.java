@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -201,6 +202,15 @@ public final class ActivityReader {
     List<ActivityRecord> known =
         records(agent).stream().filter(it -> !it.at().isAfter(then) && !isOfSurvivor(it)).toList();
     return RecordedActivity.of(held, known).standing();
+  }
+
+  /** Returns the time of the last sample or arrival in a registration. */
+  public Optional<Instant> lastRecord(String agent, Registration held) {
+    return records(agent).stream()
+        .filter(it -> it instanceof Sampled || it instanceof ActivityRecord.Arrived)
+        .filter(it -> it.registeredAt().toEpochMilli() == held.since().wall().toEpochMilli())
+        .map(ActivityRecord::at)
+        .max(Comparator.naturalOrder());
   }
 
   /** Returns the callers that are waiting for an agent's name, unless they have died. */

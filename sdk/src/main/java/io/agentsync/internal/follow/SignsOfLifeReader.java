@@ -13,6 +13,7 @@ import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.journal.SessionState;
+import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
 import java.time.Duration;
@@ -229,6 +230,16 @@ public final class SignsOfLifeReader {
     Optional<SessionInfo> found = info(session);
     found.ifPresent(it -> lives.putIfAbsent(session, words(it.life())));
     return found;
+  }
+
+  /**
+   * Returns whether a session is dead, and has not ended properly after a time. A kill has no time.
+   */
+  public boolean mayHaveDiedBy(String session, Moment time) {
+    return info(session)
+        .filter(it -> it.life() == Life.DEAD)
+        .filter(it -> it.ended().map(end -> time.elapsedUntil(end).isZero()).orElse(true))
+        .isPresent();
   }
 
   /** Returns a session unless it has left no trace. */

@@ -16,10 +16,14 @@ import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.report.Team;
+import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.text.Scope;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,21 +39,34 @@ public record AgentInspector(StoreView store, TimeSource time, SubjectReader sub
         .roster(registries, new FormerWorkers(subjects, store), jobs::isCanceled);
   }
 
-  /** Returns the members of some teams that have ever crashed, the latest crash first. */
-  public List<Crashes> crashes(List<Team> teams) {
-    List<ScopedName> members =
-        teams.stream()
-            .flatMap(
-                team -> team.members().stream().map(it -> ScopedName.ofAgent(it, team.scope())))
-            .distinct()
-            .toList();
-    if (members.isEmpty()) {
+  /** See {@code Reports.crashes}. */
+  public List<Crashes> crashes(List<Team> teams, WaitHistory history, Instant since) {
+    Set<ScopedName> members = new LinkedHashSet<>();
+    Set<ScopedName> phases = new HashSet<>();
+    for (Team team : teams) {
+      team.members().forEach(it -> members.add(ScopedName.ofAgent(it, team.scope())));
+      team.leftOut().forEach(it -> members.add(ScopedName.ofAgent(it, team.scope())));
+      team.phases().forEach(it -> phases.add(new ScopedName(it, team.scope())));
+    }
+    if (phases.isEmpty()) {
       return List.of();
     }
-    Registries registries = registriesOf(members);
-    return members.stream()
-        .flatMap(it -> registries.in(SyncSpaces.syncPoints(it.scope())).crashes(it.id()).stream())
-        .sorted(Comparator.comparing(Crashes::latest).reversed())
+    // A team does not know its former members, but its earlier rounds do.
+    history
+        .agents()
+        .places()
+        .forEach(
+            (agent, place) -> {
+              if (phases.contains(new ScopedName(place.syncId(), agent.scope()))) {
+                members.add(ScopedName.ofAgent(agent.id(), agent.scope()));
+              }
+            });
+    List<ScopedName> all = List.copyOf(members);
+    return registriesOf(all).crashes(all, since).stream()
+        .sorted(
+            Comparator.comparing(Crashes::latest)
+                .reversed()
+                .thenComparing(it -> it.agent().label()))
         .toList();
   }
 

@@ -1,11 +1,21 @@
 package io.agentsync.model.report;
 
 import java.time.Instant;
+import java.util.List;
 
 /**
- * How often an agent has died or failed, as far back as its history goes.
+ * When an agent has died or failed.
  *
- * @param latest when it last did so. A killed process records nothing, so for one that has been
- *     restarted, this is the time of the restart.
+ * @param times at least one, the latest first. A killed process records nothing, so its crash has
+ *     the time of its last heartbeat, or else of its last record.
  */
-public record Crashes(ScopedName agent, long count, Instant latest) {}
+public record Crashes(ScopedName agent, List<Instant> times) {
+
+  public long count() {
+    return times.size();
+  }
+
+  public Instant latest() {
+    return times.get(0);
+  }
+}

@@ -2,6 +2,7 @@ package io.agentsync.internal.inspect.jobs;
 
 import io.agentsync.internal.diagnosis.CanceledJob;
 import io.agentsync.internal.follow.ActivityJournals;
+import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.history.AgentLane;
 import io.agentsync.internal.history.CriticalPath;
@@ -15,6 +16,8 @@ import io.agentsync.internal.judge.JobVerdict;
 import io.agentsync.internal.judge.LatestRun;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
+import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentInfo;
@@ -42,6 +45,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads the story of one job or run. Once a cleanup has removed a run's agents, their samples are
@@ -135,10 +139,16 @@ public final class JobStoryReader {
                 .map(it -> ActivityJournals.in(scope).journal(it.id()))
                 .toList());
     Map<String, List<Instant>> arrivals = waits.arrivalsAtPhases();
+    SignsOfLifeReader sessions = new SignsOfLifeReader(store);
+    if (!store.onOneMachine()) {
+      sessions.prefetchAgents(found.values().stream().flatMap(this::replaced).toList());
+    }
     List<StoryAgent> agents = new ArrayList<>();
     found.forEach(
         (name, read) -> {
           problems.addAll(read.problems());
+          List<Instant> signs = new ArrayList<>(arrivals.getOrDefault(name.id(), List.of()));
+          replaced(read).forEach(it -> signs.add(sessions.of(name.id(), it).lastSeen(it).wall()));
           agents.add(
               StoryAgent.of(
                   name.id(),
@@ -147,9 +157,17 @@ public final class JobStoryReader {
                   named.contains(name.id()),
                   Optional.ofNullable(infos.get(name)),
                   omitted.contains(name) ? List.of() : samples(batch, name.id(), problems),
-                  arrivals.getOrDefault(name.id(), List.of())));
+                  signs));
         });
     return agents;
+  }
+
+  /** Returns the earlier registrations whose sessions have died here. */
+  private Stream<Registration> replaced(Read agent) {
+    return agent.periods().stream()
+        .filter(it -> !it.current() && it.end().isEmpty() && it.last().session().isPresent())
+        .filter(it -> scope.isJob() || it.run().equals(scope.run()))
+        .map(RegistrationPeriod::last);
   }
 
   private boolean hasWorkedHere(Read agent) {

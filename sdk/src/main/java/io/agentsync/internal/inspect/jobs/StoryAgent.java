@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * @param own the registrations that were made for the job or run
  * @param shared the registrations for any run, of which only the time of this run counts
  * @param info the agent as it is now, if it is registered
- * @param arrivals when it has arrived at phases
+ * @param signs its arrivals at phases, and the last heartbeats of its dead processes
  */
 record StoryAgent(
     String name,
@@ -44,7 +44,7 @@ record StoryAgent(
     List<RegistrationPeriod> shared,
     Optional<AgentInfo> info,
     List<Sampled> samples,
-    NavigableSet<Instant> arrivals) {
+    NavigableSet<Instant> signs) {
 
   /**
    * Selects the registrations that concern a job or run. Its waits may or may not name the agent.
@@ -56,7 +56,7 @@ record StoryAgent(
       boolean named,
       Optional<AgentInfo> info,
       List<Sampled> samples,
-      List<Instant> arrivals) {
+      List<Instant> signs) {
     List<RegistrationPeriod> own = new ArrayList<>();
     List<RegistrationPeriod> shared = new ArrayList<>();
     for (RegistrationPeriod period : read.periods()) {
@@ -70,7 +70,7 @@ record StoryAgent(
         read.parts(name, ScopedName.registryOf(scope), info).stream()
             .filter(it -> it.scope().equals(scope))
             .findFirst();
-    return new StoryAgent(name, part, own, shared, info, samples, new TreeSet<>(arrivals));
+    return new StoryAgent(name, part, own, shared, info, samples, new TreeSet<>(signs));
   }
 
   private Optional<Fault> fault(RegistrationPeriod period) {
@@ -176,9 +176,9 @@ record StoryAgent(
     Instant last = period.lastSign(info);
     if (period.end().isEmpty() && period.reportedError().isEmpty()) {
       // A member may pass many phases without a record in the registry, and then be killed.
-      Instant arrival = arrivals.isEmpty() ? null : arrivals.lower(startAfter(period));
-      if (arrival != null) {
-        last = Instants.later(last, arrival);
+      Instant sign = signs.isEmpty() ? null : signs.lower(startAfter(period));
+      if (sign != null) {
+        last = Instants.later(last, sign);
       }
       for (Sampled sample : samples) {
         if (sample.registeredAt().toEpochMilli() == period.last().since().wall().toEpochMilli()) {
