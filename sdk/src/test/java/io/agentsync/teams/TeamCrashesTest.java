@@ -198,4 +198,14 @@ class TeamCrashesTest {
         .map(JobStory.Fault::at)
         .containsExactly(heartbeat);
   }
+
+  @Test
+  void r04_aCleanupKeepsTheProofThatADeregisteredMemberWasDead() throws Exception {
+    start(Scope.NONE);
+    Instant heartbeat = killBob();
+    team.operator.registry().deregisterAgent("bob");
+    cleanUp(Optional.empty());
+
+    assertThat(crashes()).containsExactly(heartbeat);
+  }
 }

@@ -12,6 +12,7 @@ import io.agentsync.internal.registry.SignsOfLife;
 import io.agentsync.internal.registry.SignsOfLife.SessionLife;
 import io.agentsync.internal.session.GroupRemoval;
 import io.agentsync.internal.session.agents.RegisteredAgents;
+import io.agentsync.internal.state.OperationWriters;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
@@ -162,13 +163,26 @@ public final class AgentCleanup {
                 && !keptAsEvidence(name, agent)) {
               stale.put(name, agent);
             } else {
-              session(agent).ifPresent(log.sessionsInUse::add);
+              session(agent).or(() -> proofOfCrash(agent, signs)).ifPresent(log.sessionsInUse::add);
             }
           } catch (StoreException e) {
             log.unreadJournal(e);
           }
         });
     return stale;
+  }
+
+  /** Only its session shows that an agent was dead when another process deregistered it. */
+  private static Optional<String> proofOfCrash(AgentState agent, SignsOfLifeReader signs) {
+    Deregister end = agent.deregistered().orElse(null);
+    Registration held = agent.newest().orElse(null);
+    if (end == null
+        || held == null
+        || held.status() == AgentStatus.ERROR
+        || OperationWriters.areSame(held.op(), end.op())) {
+      return Optional.empty();
+    }
+    return held.evidenceSession().filter(it -> signs.mayHaveDiedBy(it, end.at()));
   }
 
   private boolean keptForAGather(JournalName agent) {
