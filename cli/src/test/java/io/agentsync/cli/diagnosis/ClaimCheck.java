@@ -158,9 +158,10 @@ final class ClaimCheck {
           it.late().known().stream().allMatch(this::sharesItsThread), "no thread is shared", cause);
     }
     if (reason instanceof OutOfStep it) {
-      // The team may have passed a sync point with the arrival of a killed run, and so without it.
+      // The team may have passed a sync point without it, through an excuse or with the arrival of
+      // a killed run.
       require(
-          it.restarted().known().stream().allMatch(this::wasStoodInFor),
+          it.restarted().known().stream().allMatch(id -> wasExcused(id) || wasStoodInFor(id)),
           "no agent was restarted alone",
           cause);
     }
@@ -224,6 +225,10 @@ final class ClaimCheck {
 
   private boolean calledWithoutArriving(String agent) {
     return onRecord(agent).filter(PlayedAgent::hasCalledWithoutArriving).isPresent();
+  }
+
+  private boolean wasExcused(String agent) {
+    return present.stream().anyMatch(it -> it.name.equals(agent) && it.excused);
   }
 
   private boolean wasStoodInFor(String agent) {

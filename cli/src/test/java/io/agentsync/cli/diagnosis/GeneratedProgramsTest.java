@@ -38,8 +38,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Plays random programs whose truth is known. {@link ClaimCheck} compares the diagnosis with that
  * truth, {@link OutcomeCheck} the outcomes, and {@link FailureCheck} what a user sees after a
- * failure. {@link GivingUpCheck} does the same after a wait was given up. Every third program
- * chains its work. To repeat one program, pass its seed, and {@code -Dagentsync.programs=1}.
+ * failure. {@link GivingUpCheck} does the same after a wait was given up. {@link ChargeCheck}
+ * compares the waiting time that {@code stats} charges to each agent. Every third program chains
+ * its work. To repeat one program, pass its seed, and {@code -Dagentsync.programs=1}.
  */
 @Tag("needs-time")
 @DisabledOnOs(OS.WINDOWS)
@@ -62,6 +63,11 @@ class GeneratedProgramsTest {
   @Test
   void theDiagnosisIsTrueAfterGivingUp_andLosesNoCause() throws Exception {
     assertThat(violations(givingUp(PROGRAMS), RandomProgram::runsThatGiveUp)).isEmpty();
+  }
+
+  @Test
+  void anExcusedAgentIsChargedUntilItIsExcused() throws Exception {
+    assertThat(violations((PROGRAMS + 7) / 8, RandomProgram::runsWithAnExcuse)).isEmpty();
   }
 
   /** Returns how many further programs give up. Their checks call the tool more often. */

@@ -12,12 +12,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What the agents of a program's latest start have done and seen, kept outside the store. The clock
- * advances before each step, so the times also give the order.
+ * What the agents of a program have done and seen, kept outside the store. Queries cover the latest
+ * start, unless they say otherwise. The clock advances before each step, so the times also give the
+ * order.
  */
 final class Ledger {
 
@@ -52,6 +54,9 @@ final class Ledger {
     volatile Instant left = Instant.MAX;
     volatile @Nullable Result result;
     volatile boolean killed;
+
+    /** The cause that came with the result, if any. */
+    volatile @Nullable ShownCause cause;
 
     /** What the caller got instead of a result, if it gave up. */
     volatile @Nullable SyncResult withdrawn;
@@ -100,11 +105,16 @@ final class Ledger {
     }
   }
 
+  /** An operator's excuse of a missing agent. */
+  record Excused(String syncId, String agent, Instant at) {}
+
   private final ManualTime time;
   private final List<Instant> moments = new ArrayList<>();
   private final List<Entry> entries = new CopyOnWriteArrayList<>();
+  private final List<Excused> excuses = new ArrayList<>();
   private final List<String> warnings = new CopyOnWriteArrayList<>();
   private int start;
+  private int firstMoment;
 
   Ledger(ManualTime time) {
     this.time = time;
@@ -112,8 +122,7 @@ final class Ledger {
 
   void beginStart() {
     start++;
-    moments.clear();
-    entries.clear();
+    firstMoment = moments.size();
     warnings.clear();
   }
 
@@ -132,6 +141,11 @@ final class Ledger {
 
   /** Returns each time that the clock has shown. */
   List<Instant> moments() {
+    return moments.subList(firstMoment, moments.size());
+  }
+
+  /** Returns each time that the clock has shown in any start. */
+  List<Instant> allMoments() {
     return moments;
   }
 
@@ -142,11 +156,33 @@ final class Ledger {
   }
 
   List<String> syncIds() {
-    return entries.stream().map(it -> it.barrier.syncId()).distinct().toList();
+    return latestCalls().map(it -> it.barrier.syncId()).distinct().toList();
   }
 
   List<Entry> callsAt(String syncId) {
-    return entries.stream().filter(it -> it.barrier.syncId().equals(syncId)).toList();
+    return latestCalls().filter(it -> it.barrier.syncId().equals(syncId)).toList();
+  }
+
+  private Stream<Entry> latestCalls() {
+    return entries.stream().filter(it -> it.agent.start == start);
+  }
+
+  /** Returns the calls of all starts, the oldest first. */
+  List<Entry> allCalls() {
+    return List.copyOf(entries);
+  }
+
+  void excuse(String syncId, String agent) {
+    excuses.add(new Excused(syncId, agent, now()));
+  }
+
+  /** Returns the agents that were excused at a sync point between two times, inclusive. */
+  List<String> excusedAt(String syncId, Instant from, Instant to) {
+    return excuses.stream()
+        .filter(it -> it.syncId().equals(syncId))
+        .filter(it -> !it.at().isBefore(from) && !it.at().isAfter(to))
+        .map(Excused::agent)
+        .toList();
   }
 
   void readLogLine(String line) {

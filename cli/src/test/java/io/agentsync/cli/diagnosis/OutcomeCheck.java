@@ -6,8 +6,10 @@ import io.agentsync.cli.diagnosis.RandomProgram.Meet;
 import io.agentsync.model.SyncOutcome;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -28,7 +30,10 @@ final class OutcomeCheck {
   private final List<Entry> open = new ArrayList<>();
 
   /** What a latecomer of this start may get. */
-  private final List<Result> forced = new ArrayList<>();
+  private final List<Result> lateResults = new ArrayList<>();
+
+  /** The agents that are excused from the open generation. */
+  private final Set<String> excused = new HashSet<>();
 
   private Instant deadline = Instant.MAX;
   private boolean mayWarn;
@@ -53,7 +58,7 @@ final class OutcomeCheck {
     List<String> warnings = ledger.warningsAt(syncId);
     lostTrack |= !warnings.isEmpty() && truthOf(calls.get(0)).allowsWarning();
     open.clear();
-    forced.clear();
+    lateResults.clear();
     mayWarn = false;
     for (Instant now : ledger.moments()) {
       if (!lostTrack) {
@@ -81,6 +86,9 @@ final class OutcomeCheck {
       end(enough ? SyncOutcome.FORCED : SyncOutcome.TIMED_OUT, now);
     }
     arriving.forEach(this::arrive);
+    if (excused.addAll(ledger.excusedAt(syncId, now, now))) {
+      endIfComplete(now);
+    }
     removeThoseThatGaveUp(now);
     for (Entry call : open) {
       require(call.killed || call.left.isAfter(now), "a wait has ended early", call);
@@ -88,14 +96,21 @@ final class OutcomeCheck {
   }
 
   private void arrive(Entry call) {
-    if (forced.contains(call.result)) {
+    if (lateResults.contains(call.result)) {
       return;
     } else if (open.isEmpty()) {
       deadline = call.arrived.plus(call.barrier.timeout());
+      excused.clear();
     }
     open.add(call);
-    if (open.size() == call.barrier.team().size()) {
-      end(SyncOutcome.COMPLETED, call.arrived);
+    endIfComplete(call.arrived);
+  }
+
+  private void endIfComplete(Instant now) {
+    Set<String> accounted = new HashSet<>(excused);
+    open.forEach(it -> accounted.add(it.agent.name));
+    if (accounted.containsAll(open.get(0).barrier.team())) {
+      end(SyncOutcome.COMPLETED, now);
     }
   }
 
@@ -111,9 +126,10 @@ final class OutcomeCheck {
           "an empty store gives %s at %s".formatted(expected, now),
           call);
     }
-    if (outcome == SyncOutcome.FORCED) {
-      forced.add(new Result(outcome, payloads, true));
+    if (outcome.success() && open.size() < open.get(0).barrier.team().size()) {
+      lateResults.add(new Result(outcome, payloads, true));
     }
+    excused.clear();
     open.clear();
   }
 

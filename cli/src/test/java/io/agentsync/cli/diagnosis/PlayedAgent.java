@@ -176,6 +176,9 @@ final class PlayedAgent {
    */
   boolean dawdled;
 
+  /** Whether an operator has excused the agent at some sync point. */
+  boolean excused;
+
   /** Whether the test has ended the agent, which then skips its cleanup. */
   private volatile boolean cutShort;
 
@@ -547,6 +550,7 @@ final class PlayedAgent {
       entry.withdrawn = result;
       result.orThrow();
     }
+    entry.cause = result.cause().map(ShownCause::of).orElse(null);
     if (isInGroup()
         && cutShort
         && end == End.STOPPED
@@ -597,6 +601,9 @@ final class PlayedAgent {
       throw new AssertionError(ran);
     }
     entry.result = Result.of(ran.json());
+    if (ran.json().get("cause").isObject()) {
+      entry.cause = ShownCause.of(ran.json().get("cause"));
+    }
     if (ran.code() == 1 && !barrier.optional()) {
       errors.add(WaitError.of(entry, ran.json()));
       throw new Thrown();

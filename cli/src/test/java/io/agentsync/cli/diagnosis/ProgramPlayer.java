@@ -7,6 +7,7 @@ import io.agentsync.cli.diagnosis.PlayedAgent.End;
 import io.agentsync.cli.diagnosis.PlayedAgent.Lane;
 import io.agentsync.cli.diagnosis.RandomProgram.Act;
 import io.agentsync.cli.diagnosis.RandomProgram.Cut;
+import io.agentsync.cli.diagnosis.RandomProgram.Excuse;
 import io.agentsync.cli.diagnosis.RandomProgram.Fault;
 import io.agentsync.cli.diagnosis.RandomProgram.Step;
 import io.agentsync.cli.diagnosis.RandomProgram.Style;
@@ -31,6 +32,7 @@ import io.agentsync.journal.Space;
 import io.agentsync.model.Durability;
 import io.agentsync.model.ManualTime;
 import io.agentsync.model.Moment;
+import io.agentsync.model.SyncStatus;
 import io.agentsync.model.text.Scope;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -58,8 +60,8 @@ import java.util.function.Predicate;
 /**
  * Plays the runs of a {@link RandomProgram} in one store, one step at a time and in a random order,
  * and has {@link ClaimCheck} judge the diagnosis after each step. After each run, {@link
- * OutcomeCheck} judges the {@link Ledger}, and {@link FailureCheck} and {@link GivingUpCheck} what
- * the user is shown.
+ * OutcomeCheck} judges the {@link Ledger}, and {@link FailureCheck}, {@link GivingUpCheck} and
+ * {@link ChargeCheck} what the user is shown.
  */
 final class ProgramPlayer implements AutoCloseable {
 
@@ -75,7 +77,7 @@ final class ProgramPlayer implements AutoCloseable {
   /** Long enough that every waiting process checks for a cause. */
   private static final Duration UNTIL_CHECK = Duration.ofSeconds(4);
 
-  /** Something that the test does while agents give up. */
+  /** Something that the test does while agents give up, or are excused. */
   private interface Stage {
     void run() throws Exception;
   }
@@ -147,8 +149,9 @@ final class ProgramPlayer implements AutoCloseable {
     log.add(
         "%nRUN with %s of %s, one process: %s, chained: %s"
             .formatted(program.fault(), program.culprit(), program.oneProcess(), chains));
-    boolean firstFault = allHealthy;
-    allHealthy &= program.fault() == Fault.NONE;
+    // An excuse can put the agents out of step, and so counts as a fault of its own.
+    boolean firstFault = allHealthy && program.excuse().isEmpty();
+    allHealthy = firstFault && program.fault() == Fault.NONE;
     hasTimedOut = false;
     ledger.beginStart();
     agents = cast(program);
@@ -164,6 +167,7 @@ final class ProgramPlayer implements AutoCloseable {
         agent.polls = giveUp.way() == Way.GET_TIMEOUT;
       }
     }
+    Excuse excuse = program.excuse().orElse(null);
     int stepsToPause = random.nextInt(12);
     while (!agents.stream().allMatch(it -> it.finished)) {
       List<Runnable> moves = moves(program.fault());
@@ -178,6 +182,14 @@ final class ProgramPlayer implements AutoCloseable {
           && (moves.isEmpty() || stepsTaken() >= giveUp.afterSteps())) {
         stages.addAll(stagesOf(giveUp, program, firstFault));
         giveUp = null;
+      } else if (excuse != null
+          && !waitingCalls().isEmpty()
+          && (moves.isEmpty() || stepsTaken() >= excuse.afterSteps())) {
+        Duration delay = excuse.delay();
+        stages.add(() -> pass(delay));
+        stages.add(this::checkCharges);
+        stages.add(this::excuseAnAgent);
+        excuse = null;
       } else if (cut.isPresent() && (moves.isEmpty() || stepsTaken() >= cut.get().afterSteps())) {
         step(() -> cutShort(cut.get().kind()));
       } else if (moves.isEmpty()) {
@@ -197,6 +209,7 @@ final class ProgramPlayer implements AutoCloseable {
       new FailureCheck(program, agents, ledger, Tool.on(directory).by(time)).check();
     }
     checkGivingUp(program, firstFault);
+    checkCharges();
     Duration pause = RandomProgram.pick(BETWEEN_RUNS, random);
     log.add(pause.toSeconds() + "s pass");
     time.advance(pause);
@@ -207,6 +220,53 @@ final class ProgramPlayer implements AutoCloseable {
       new GivingUpCheck(program, agents, ledger, live, Tool.on(directory).by(time))
           .check(read(), firstFault);
     }
+  }
+
+  /** Like the diagnosis, the charges count only if no wait has ended while they were read. */
+  private void checkCharges() throws Exception {
+    until(
+        () -> {
+          List<Call> waiting = waitingCalls();
+          List<String> faults =
+              new ChargeCheck(ledger, played)
+                  .faultsOf(Tool.on(directory).by(time).run("stats", "-o", "json").json());
+          if (!isSettled() || !waiting.equals(waitingCalls())) {
+            return false;
+          } else if (!faults.isEmpty()) {
+            throw new AssertionError(String.join("\n", faults));
+          }
+          return true;
+        });
+  }
+
+  private List<SyncStatus> openWaits() {
+    List<Call> waiting = waitingCalls();
+    return read().stream()
+        .filter(it -> waiting.stream().anyMatch(call -> isAt(call, it)))
+        .map(Subject::status)
+        .filter(SyncStatus::open)
+        .toList();
+  }
+
+  private void excuseAnAgent() throws Exception {
+    List<SyncStatus> waits = openWaits();
+    if (waits.isEmpty()) {
+      return;
+    }
+    SyncStatus wait = RandomProgram.pick(waits, random);
+    String agent = RandomProgram.pick(List.copyOf(wait.missing()), random);
+    step(
+        () -> {
+          Tool.Ran ran = Tool.on(directory).by(time).run("excuse", wait.syncId(), agent);
+          if (ran.code() == 0) {
+            log.add(agent + " is excused at " + wait.syncId());
+            ledger.excuse(wait.syncId(), agent);
+            agents.forEach(it -> it.excused |= it.name.equals(agent));
+          } else if (openWaits().stream().anyMatch(it -> it.syncId().equals(wait.syncId()))) {
+            // The only reason to refuse is that the wait has lost an agent in the meantime.
+            throw new AssertionError(ran);
+          }
+        });
   }
 
   private List<Stage> stagesOf(GiveUp how, RandomProgram program, boolean firstFault) {

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param culprit the agent that has the fault
  * @param cut what ends the program from outside, if anything does
  * @param giveUp how its waits are given up, if they are
+ * @param excuse when an operator excuses a missing agent, if one does
  */
 record RandomProgram(
     Map<String, Script> scripts,
@@ -29,7 +30,8 @@ record RandomProgram(
     Fault fault,
     String culprit,
     Optional<Cut> cut,
-    Optional<GiveUp> giveUp) {
+    Optional<GiveUp> giveUp,
+    Optional<Excuse> excuse) {
 
   private static final List<Duration> TIMEOUTS =
       List.of(Duration.ofMinutes(1), Duration.ofMinutes(3), Duration.ofMinutes(10));
@@ -87,6 +89,14 @@ record RandomProgram(
       MIXED
     }
   }
+
+  /**
+   * Has an operator excuse a missing agent after a number of starts and arrivals, or earlier if the
+   * program is stuck.
+   *
+   * @param delay the time for which the agents keep waiting before that
+   */
+  record Excuse(int afterSteps, Duration delay) {}
 
   /** One step of an agent. */
   sealed interface Step {}
@@ -236,8 +246,31 @@ record RandomProgram(
     return runs;
   }
 
+  /** Returns a program in which an agent is excused, sometimes after a healthy run of it. */
+  static List<RandomProgram> runsWithAnExcuse(Random random, String suffix) {
+    Outline outline = Outline.of(suffix, random);
+    Plan plan = Plan.of(outline, random);
+    Map<String, Style> styles = styles(outline, random);
+    styles.keySet().retainAll(plan.agents());
+    List<RandomProgram> runs = new ArrayList<>();
+    if (random.nextInt(6) == 0) {
+      runs.add(of(plan, styles, true, random));
+    }
+    RandomProgram run =
+        random.nextBoolean()
+            ? withFault(Fault.LATE, plan, styles, random)
+            : of(plan, styles, random.nextInt(4) == 0, random);
+    int afterSteps = random.nextBoolean() ? Integer.MAX_VALUE : 1 + random.nextInt(run.steps());
+    runs.add(run.with(new Excuse(afterSteps, Duration.ofSeconds(pick(List.of(1, 12), random)))));
+    return runs;
+  }
+
   RandomProgram with(GiveUp how) {
-    return new RandomProgram(scripts, oneProcess, fault, culprit, cut, Optional.of(how));
+    return new RandomProgram(scripts, oneProcess, fault, culprit, cut, Optional.of(how), excuse);
+  }
+
+  RandomProgram with(Excuse when) {
+    return new RandomProgram(scripts, oneProcess, fault, culprit, cut, giveUp, Optional.of(when));
   }
 
   private int steps() {
@@ -254,7 +287,8 @@ record RandomProgram(
         fault,
         culprit,
         Optional.of(new Cut(kind, 1 + random.nextInt(steps()))),
-        giveUp);
+        giveUp,
+        excuse);
   }
 
   private static Map<String, Style> styles(Outline outline, Random random) {
@@ -309,6 +343,7 @@ record RandomProgram(
         fault == Fault.ONE_THREAD || (!killed && random.nextBoolean()),
         fault,
         culprit,
+        Optional.empty(),
         Optional.empty(),
         Optional.empty());
   }
