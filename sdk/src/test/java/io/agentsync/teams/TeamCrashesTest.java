@@ -125,6 +125,20 @@ class TeamCrashesTest {
   }
 
   @Test
+  void withoutItsSession_aMemberThatReportsNothingIsDatedByItsLastArrival() throws Exception {
+    start(Scope.NONE);
+    team.processes.time.advance(HOUR);
+    Instant arrived = now();
+    team.pass(1, ann, bob);
+    bob.kill();
+    team.processes.time.advance(HOUR);
+    restartBob();
+    cleanUp(Optional.empty());
+
+    assertThat(crashes()).containsExactly(arrived);
+  }
+
+  @Test
   void aPeriodHasOnlyTheCrashesFromItsStartOn() throws Exception {
     start(Scope.NONE);
     Instant first = killBob();

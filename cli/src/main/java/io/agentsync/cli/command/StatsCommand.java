@@ -71,8 +71,9 @@ import picocli.CommandLine.Option;
         still missing, so 7 agents that wait for 3s make 21s. An agent that was waited for may
         itself have been waiting elsewhere. A failed wait is charged to the root of its cause, and a
         quorum to the agents that met it. A killed agent waits until its last recorded sign of life.
-        If no record shows its death, it counts as waiting until the end or the deadline. At a
-        gather, a worker costs the time that it has taken after all others.
+        It counts until the end or the deadline if no record shows its death, as for an unregistered
+        agent in a job or after a cleanup. At a gather, a worker costs the time that it has taken
+        after all others.
 
         A long wait is listed if it failed, if an operator repaired it, or if it took at least 5s
         and ten times the median at its sync point. The five longest are shown.
@@ -319,7 +320,11 @@ final class StatsCommand extends Subcommand<Object> {
       List<WaitStatus> points,
       Optional<Duration> period,
       Invocation call) {
-    Instant from = period.map(call.now()::minus).orElse(Instant.MIN);
+    Instant from =
+        period
+            .filter(it -> it.toSeconds() < call.now().getEpochSecond())
+            .map(call.now()::minus)
+            .orElse(Instant.MIN);
     boolean showsFigures =
         call.format() != Format.PROMETHEUS && !(checks && call.quiet() && call.forPeople());
     WaitHistory history = showsFigures ? reports.statisticsWithCosts(from) : reports.statistics();
@@ -352,13 +357,15 @@ final class StatsCommand extends Subcommand<Object> {
                 .filter(it -> it.isActive() || !it.scope().isJob() || call.scope().isJob())
                 .toList(),
             history,
-            Instant.MIN),
+            from),
         call.verbose());
   }
 
   private static List<JobSummary> jobs(
       AgentSynchronizer synchronizer, Reports pass, WaitHistory history, Instant from) {
-    return history.byWait().keySet().stream().noneMatch(it -> it.scope().isJob())
+    // A job may have ended in a period in which none of its waits has.
+    return from.equals(Instant.MIN)
+            && history.byWait().keySet().stream().noneMatch(it -> it.scope().isJob())
         ? List.of()
         : synchronizer.admin().jobs(pass).since(from).jobs().stream()
             .filter(it -> it.scope().isJob())

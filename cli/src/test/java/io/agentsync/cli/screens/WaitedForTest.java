@@ -90,7 +90,9 @@ class WaitedForTest {
           10 a; 10 b; 40 now                              |
           4 register c; 10 a; 10 b; 19 register c2; 20 c2 | p#4 10s c agent died COMPLETED
           phases p; 10 a; 10 b; 30 lost c; 31 a; 31 b; 40 c2 | p round 4 30s c agent died COMPLETED
-          phases p; 10 a; 10 b; 50 a2; 50 b2; 51 c2       | p round 4 41s - all waiters died COMPLETED
+          phases p; 9 register a; 9 register b; 10 a; 10 b; 49 register a2; 49 register b2; 50 a2; 50 b2; 51 c2 | p round 4 41s - all waiters died COMPLETED
+          10 a; 10 b; 50 a2; 50 b2; 51 c                  | p#4 41s c - COMPLETED
+          9 register a; 9 register b; 10 a; 10 b; 10.5 report a; 18 c; 30 register a2; 30 register b2 | p#4 8s c - COMPLETED
           """)
   void aWaitStandsOutIfItFailedWasRepairedOrWasSlow(String steps, @Nullable String row)
       throws IOException {
@@ -146,6 +148,30 @@ class WaitedForTest {
   }
 
   @Test
+  void aTimeoutThatIsNoticedLateBelongsToThePeriodOfItsDeadline() throws IOException {
+    Tool tool = waits.play("0 a; 0 b; 900 timeout DIED c").tool();
+
+    assertThat(tool.run("stats", "--since", "1m", "--json").json().get("costliestCauses"))
+        .isEmpty();
+  }
+
+  @Test
+  void aPeriodMayBeLongerThanTheCalendar() throws IOException {
+    Tool tool = waits.play("0 a; 0 b; 5 c").tool();
+
+    assertThat(charges(tool.run("stats", "--since", "999999999999d", "--json").json()))
+        .isEqualTo("c 10");
+  }
+
+  @Test
+  void aPeriodLimitsTheCrashes() throws IOException {
+    waits.play("phases p; 0 register c; 1 a; 1 b; 1 c; 20 register c2; 90 a; 90 b; 90 c2");
+
+    assertThat(waits.tool().run("stats", "--since", "2m").out()).contains("Crashed: c");
+    assertThat(waits.tool().run("stats", "--since", "80s").out()).doesNotContain("Crashed");
+  }
+
+  @Test
   void aPeriodIsNamed_andHidesNothingThatIsWrongNow() throws IOException {
     Tool tool = waits.play("0 a; 0 b; 60 timeout DIED c; 500 now").tool();
 
@@ -186,7 +212,8 @@ class WaitedForTest {
     }
     waits.play("at p; 50 a; 50 b; 50 c; 50 d; 80 excuse e");
     waits.play("at q; 90 a; 90 b; 90 c; 90 e; 110 lost d; 111 a; 111 b; 111 c; 111 e; 120 d2");
-    waits.play("at p; 130 a; 130 b; 170 a2; 170 b2; 171 c; 171 d2; 171 e");
+    waits.play("at p; 130 a; 130 b; 169 register a2; 169 register b2");
+    waits.play("170 a2; 170 b2; 171 c; 171 d2; 171 e");
 
     List<String> screen = waits.tool().run("stats").lines();
 

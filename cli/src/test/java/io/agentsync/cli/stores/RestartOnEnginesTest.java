@@ -94,10 +94,13 @@ class RestartOnEnginesTest {
         System.gc();
       }
 
-      Future<SyncResult> first = arrive(restarted, "new", b.getName(), "c", "a");
+      try {
+        Future<SyncResult> first = arrive(restarted, "new", b.getName(), "c", "a");
 
-      assertThat(first.get().payloads()).isEqualTo(ALL_NEW);
-      Reference.reachabilityFence(b);
+        assertThat(first.get().payloads()).isEqualTo(ALL_NEW);
+      } finally {
+        Reference.reachabilityFence(b);
+      }
     }
 
     @Test

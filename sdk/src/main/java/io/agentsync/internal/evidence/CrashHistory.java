@@ -141,11 +141,15 @@ final class CrashHistory {
     return deaths.stream().map(it -> it.getKey().last()).toList();
   }
 
-  /** Returns the times of the crashes in the period, the latest first. */
-  List<Instant> times() {
+  /**
+   * Returns the times of the crashes in the period, the latest first.
+   *
+   * @param lastArrivals by session
+   */
+  List<Instant> times(Map<String, Instant> lastArrivals) {
     List<Instant> times = new ArrayList<>(recorded);
     for (Map.Entry<RegistrationPeriod, Instant> death : deaths) {
-      Instant sign = lastSign(death.getKey());
+      Instant sign = lastSign(death.getKey(), lastArrivals);
       if (!sign.isAfter(death.getValue())) {
         times.add(sign);
       } else if (!death.getKey().hasLeft()) {
@@ -158,13 +162,15 @@ final class CrashHistory {
     return times;
   }
 
-  private Instant lastSign(RegistrationPeriod period) {
+  private Instant lastSign(RegistrationPeriod period, Map<String, Instant> lastArrivals) {
     Instant sign = registry.lastSign(id, period).wall();
     Registration held = period.last();
     if (held.session().isEmpty() || statuses.info(held.session().get()).isPresent()) {
       return sign;
     }
     // A cleanup has deleted the heartbeat, and a member may work for days without a status record.
-    return registry.activities(id).lastRecord(id, held).filter(sign::isBefore).orElse(sign);
+    Instant recorded =
+        registry.activities(id).lastRecord(id, held).filter(sign::isBefore).orElse(sign);
+    return held.session().map(lastArrivals::get).filter(recorded::isBefore).orElse(recorded);
   }
 }

@@ -215,7 +215,8 @@ public final class Registries {
   }
 
   /** Returns the crashes of some agents at or after a time, without the agents that have none. */
-  public List<Crashes> crashes(List<ScopedName> agents, Instant since) {
+  public List<Crashes> crashes(
+      List<ScopedName> agents, Instant since, Map<String, Instant> lastArrivals) {
     Map<ScopedName, CrashHistory> found = new LinkedHashMap<>();
     for (ScopedName agent : agents) {
       AgentFacts registry = in(agent.scope());
@@ -233,7 +234,10 @@ public final class Registries {
     found.forEach(
         (agent, history) -> {
           List<Instant> times =
-              read(List.of(in(agent.scope()).journal(agent.id())), history::times, List.of());
+              read(
+                  List.of(in(agent.scope()).journal(agent.id())),
+                  () -> history.times(lastArrivals),
+                  List.of());
           if (!times.isEmpty()) {
             crashes.add(new Crashes(agent, times));
           }

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -40,22 +39,35 @@ import java.util.function.Function;
 public final class WaitCharges {
 
   /** Leaves room to add a deadline to any time. */
-  private static final long MOST_SECONDS = TimeUnit.NANOSECONDS.toSeconds(Long.MAX_VALUE / 8);
+  private static final long MOST_SECONDS = Duration.ofNanos(Long.MAX_VALUE / 8).getSeconds();
 
   /**
    * An arrival that its caller has not withdrawn, so that its process may have been killed.
    *
-   * @param replaced whether another process has taken its place in this wait
+   * @param replaced whether another process has arrived under its name in this wait
+   * @param superseded whether a new start has withdrawn it as a killed start's arrival (SP-26)
    * @param length how long it has waited, if it was not killed
    */
   public record Waiter(
-      String agent, String session, Moment arrived, boolean replaced, Duration length) {
+      String agent,
+      String session,
+      Moment arrived,
+      boolean replaced,
+      boolean superseded,
+      Duration length) {
 
     /** Returns whether a sign of life shows that it has waited to the end. */
     public boolean hasLastedUntil(Moment sign) {
       return arrived.elapsedUntil(sign).compareTo(length) >= 0;
     }
   }
+
+  /**
+   * The last sign of life of a waiter that was killed or replaced.
+   *
+   * @param diedWaiting whether the records prove that it died before its wait was over
+   */
+  public record LastSign(Moment at, boolean diedWaiting) {}
 
   /**
    * The agents that a failure is blamed on; none if the wait has not failed.
@@ -77,7 +89,9 @@ public final class WaitCharges {
     REQUIRED,
     PRESENT,
     WAITING,
-    DEAD
+    DEAD,
+    /** It has shown no sign of life, but may have died only after the wait. */
+    SILENT
   }
 
   private record Change(long at, String agent, State state, int by) {}
@@ -220,7 +234,9 @@ public final class WaitCharges {
       } else if (until > call.from) {
         boolean replaced = call.superseded || (next != null && !continues);
         Duration length = Duration.ofNanos(until - call.from);
-        waiters.add(new Waiter(call.agent, call.session.get(), call.arrived, replaced, length));
+        waiters.add(
+            new Waiter(
+                call.agent, call.session.get(), call.arrived, replaced, call.superseded, length));
       }
       began = Optional.of(call.arrived);
     }
@@ -247,7 +263,7 @@ public final class WaitCharges {
 
   private static long nanos(Duration time) {
     long seconds = Math.max(-MOST_SECONDS, Math.min(time.getSeconds(), MOST_SECONDS));
-    return TimeUnit.SECONDS.toNanos(seconds) + time.getNano();
+    return seconds * 1_000_000_000 + time.getNano();
   }
 
   /** Returns the time of the first arrival; empty if nobody has arrived. */
@@ -267,21 +283,21 @@ public final class WaitCharges {
   /**
    * Applies the rule.
    *
-   * @param killed gives the last sign of life of a waiter that is proven killed
+   * @param killed is empty for a waiter that counts to the end
    */
-  public Result charge(Roots roots, Function<Waiter, Optional<Moment>> killed) {
+  public Result charge(Roots roots, Function<Waiter, Optional<LastSign>> killed) {
     List<Change> all = new ArrayList<>(changes);
     for (Waiter waiter : waiters) {
       long from = at(waiter.arrived);
       long until = from + waiter.length.toNanos();
+      LastSign sign = killed.apply(waiter).orElse(null);
       long alive =
-          killed
-              .apply(waiter)
-              .map(sign -> Math.min(until, from + nanos(waiter.arrived.elapsedUntil(sign))))
-              .orElse(until);
+          sign == null
+              ? until
+              : Math.min(until, from + nanos(waiter.arrived.elapsedUntil(sign.at)));
       add(all, waiter.agent, State.WAITING, from, alive);
-      if (alive < until) {
-        add(all, waiter.agent, State.DEAD, alive, end);
+      if (sign != null && alive < until) {
+        add(all, waiter.agent, sign.diedWaiting ? State.DEAD : State.SILENT, alive, end);
       }
     }
     all.sort(Comparator.comparingLong(Change::at));
@@ -318,6 +334,7 @@ public final class WaitCharges {
     private int waiting;
     private int missing;
     private int dead;
+    private int silent;
 
     /** The time for which anyone has been waiting. */
     private double attended;
@@ -331,7 +348,7 @@ public final class WaitCharges {
       if (waiting > 0) {
         attended += (double) (to - now);
         share += missing == 0 ? 0 : (double) (to - now) * waiting / missing;
-      } else if (dead > 0) {
+      } else if (dead > 0 && silent == 0) {
         unattended += (double) (to - now);
       }
       now = to;
@@ -351,6 +368,7 @@ public final class WaitCharges {
         case PRESENT -> account.present += change.by;
         case WAITING -> account.calls += change.by;
         case DEAD -> dead += change.by;
+        case SILENT -> silent += change.by;
       }
       count(account, 1);
     }

@@ -19,10 +19,10 @@ import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,27 +42,24 @@ public record AgentInspector(StoreView store, TimeSource time, SubjectReader sub
   /** See {@code Reports.crashes}. */
   public List<Crashes> crashes(List<Team> teams, WaitHistory history, Instant since) {
     Set<ScopedName> members = new LinkedHashSet<>();
-    Set<ScopedName> phases = new HashSet<>();
     for (Team team : teams) {
-      team.members().forEach(it -> members.add(ScopedName.ofAgent(it, team.scope())));
-      team.leftOut().forEach(it -> members.add(ScopedName.ofAgent(it, team.scope())));
-      team.phases().forEach(it -> phases.add(new ScopedName(it, team.scope())));
+      List<String> names = new ArrayList<>(team.members());
+      names.addAll(team.leftOut());
+      // A team does not know its former members, but its earlier rounds do.
+      for (String phase : team.phases()) {
+        names.addAll(
+            history
+                .members()
+                .byPhase()
+                .getOrDefault(new ScopedName(phase, team.scope()), Set.of()));
+      }
+      names.forEach(it -> members.add(ScopedName.ofAgent(it, team.scope())));
     }
-    if (phases.isEmpty()) {
+    if (members.isEmpty()) {
       return List.of();
     }
-    // A team does not know its former members, but its earlier rounds do.
-    history
-        .agents()
-        .places()
-        .forEach(
-            (agent, place) -> {
-              if (phases.contains(new ScopedName(place.syncId(), agent.scope()))) {
-                members.add(ScopedName.ofAgent(agent.id(), agent.scope()));
-              }
-            });
     List<ScopedName> all = List.copyOf(members);
-    return registriesOf(all).crashes(all, since).stream()
+    return registriesOf(all).crashes(all, since, history.members().lastArrivals()).stream()
         .sorted(
             Comparator.comparing(Crashes::latest)
                 .reversed()

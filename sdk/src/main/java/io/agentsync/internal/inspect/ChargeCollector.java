@@ -128,7 +128,7 @@ final class ChargeCollector {
     aside.clear();
   }
 
-  private void charge(Uncharged wait, Function<Waiter, Optional<Moment>> killed) {
+  private void charge(Uncharged wait, Function<Waiter, Optional<WaitCharges.LastSign>> killed) {
     WaitCharges.Result result = wait.charges.charge(wait.roots, killed);
     results.accept(new ChargedWait(wait.heading, result.charges(), result.unattended()));
   }

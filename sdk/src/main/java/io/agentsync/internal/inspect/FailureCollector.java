@@ -10,6 +10,7 @@ import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.history.WorkerTasks;
 import io.agentsync.internal.syncpoint.Barrier;
+import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
@@ -124,6 +125,7 @@ final class FailureCollector {
         ended.nonce(),
         new WaitHistory.Failed(
             new FailedGeneration(ended.number(), cause, cost),
+            ended.end().map(End::due),
             found.words(),
             failure.scope(),
             charged(name, ended, cause),

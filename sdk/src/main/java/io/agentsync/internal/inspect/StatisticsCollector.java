@@ -5,6 +5,7 @@ import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.history.CostTally;
 import io.agentsync.internal.history.CountedGeneration;
 import io.agentsync.internal.history.Statistics;
+import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
@@ -33,6 +34,7 @@ import io.agentsync.model.report.WaitStatus.Standing;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -55,6 +58,9 @@ public final class StatisticsCollector {
   /** Keeps the timeline of a busy store small enough to display. */
   private static final int MOST_GENERATIONS = 500;
 
+  private static final BinaryOperator<Instant> LATER =
+      BinaryOperator.maxBy(Comparator.naturalOrder());
+
   private final StoreView store;
   private final TimeSource time;
   private final List<Space> spaces;
@@ -63,6 +69,8 @@ public final class StatisticsCollector {
   private final Statistics statistics = new Statistics();
   private final List<Problem> problems = new ArrayList<>();
   private final List<WaitHistory.Failed> failed = new ArrayList<>();
+  private final Map<ScopedName, Set<String>> members = new HashMap<>();
+  private final Map<String, Instant> lastArrivals = new HashMap<>();
   private Optional<ChargeCollector> charges = Optional.empty();
   private Consumer<ChargedWait> charged = wait -> {};
   private Instant since = Instant.MIN;
@@ -139,9 +147,7 @@ public final class StatisticsCollector {
     wait.generations().stream()
         .filter(it -> isInPeriod(it.ended()))
         .forEach(it -> statistics.add(wait.name(), it));
-    wait.failures().stream()
-        .filter(it -> isInPeriod(it.generation().cause().since()))
-        .forEach(failed::add);
+    wait.failures().stream().filter(it -> isInPeriod(it.ended())).forEach(failed::add);
   }
 
   private boolean isInPeriod(Optional<Instant> ended) {
@@ -164,6 +170,7 @@ public final class StatisticsCollector {
         statistics.byWait(),
         List.copyOf(failed),
         costs,
+        new WaitHistory.Members(members, lastArrivals),
         timeline);
   }
 
@@ -253,6 +260,13 @@ public final class StatisticsCollector {
       }
     }
 
+    private void noteMembers(Barrier attempt) {
+      members.computeIfAbsent(wait, any -> new HashSet<>()).addAll(attempt.spec().required());
+      for (Arrive claim : attempt.claims()) {
+        claim.session().ifPresent(it -> lastArrivals.merge(it, claim.at().wall(), LATER));
+      }
+    }
+
     private void count(Reading<SyncPoint> reading) {
       failures.accept(name, reading.state());
       for (Generation generation : reading.state().generations()) {
@@ -262,6 +276,9 @@ public final class StatisticsCollector {
         CountedGeneration counted =
             CountedGeneration.of(wait, generation, jobs.standingOf(name, generation));
         charges.ifPresent(it -> it.add(wait, generation, counted, failures.of(generation)));
+        if (generation instanceof Barrier barrier && barrier.asPhase().isPresent()) {
+          noteMembers(barrier);
+        }
         // The next generation takes the place of one that a restart has ended (SP-26).
         if (!generation.isSuperseded() || generation.open()) {
           if (generation.asPhase().filter(PhaseAttempt::isRetry).isPresent()

@@ -3,6 +3,7 @@ package io.agentsync.internal.inspect;
 import io.agentsync.internal.evidence.AgentFacts;
 import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.follow.SignsOfLifeReader;
+import io.agentsync.internal.history.WaitCharges.LastSign;
 import io.agentsync.internal.history.WaitCharges.Waiter;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.Ending;
@@ -26,6 +27,7 @@ import io.agentsync.model.report.ChargedWait;
 import io.agentsync.model.report.ChargedWait.Heading;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.text.Scope;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -122,8 +124,8 @@ final class WaiterLives {
     }
   }
 
-  /** Returns the last sign of life of a waiter that is proven killed. */
-  Optional<Moment> killedAfter(Heading wait, Waiter waiter) {
+  /** Returns the last sign of life of a waiter that is proven killed, or was replaced. */
+  Optional<LastSign> killedAfter(Heading wait, Waiter waiter) {
     if (!isInDoubt(wait, waiter)) {
       return Optional.empty();
     }
@@ -149,7 +151,30 @@ final class WaiterLives {
         last = later(last, period.end().get().at());
       }
     }
-    return Optional.of(later(last, dead.flatMap(SessionInfo::ended).orElse(last)));
+    last = later(last, dead.flatMap(SessionInfo::ended).orElse(last));
+    return Optional.of(new LastSign(last, diedWaiting(agent, waiter, own, dead, last)));
+  }
+
+  /** A process that is dead now may have passed first, and two processes may share a name. */
+  private boolean diedWaiting(
+      ScopedName agent,
+      Waiter waiter,
+      Optional<Period> own,
+      Optional<SessionInfo> dead,
+      Moment last) {
+    boolean inRegistry = own.filter(WaiterLives::provesKill).isPresent();
+    Instant arrived = waiter.arrived().wall();
+    Instant restart = periodsOf(agent).higherKey(arrived);
+    boolean isBack =
+        waiter.replaced() || (restart != null && restart.isBefore(arrived.plus(waiter.length())));
+    Duration silence = waiter.length().minus(waiter.arrived().elapsedUntil(last));
+    return waiter.superseded()
+        || dead.flatMap(SessionInfo::ended).isPresent()
+        || (isBack && (inRegistry || dead.isPresent()))
+        // The heartbeats of an agent are on record as long as its session is.
+        || (inRegistry
+            && dead.isPresent()
+            && silence.compareTo(AgentLiveness.HEARTBEAT.multipliedBy(2)) > 0);
   }
 
   /** A script's registration says something about its {@code sync} only if both have ended. */

@@ -22,6 +22,7 @@ import java.util.Set;
  * @param byWait the generations of each sync point, including those that the timeline omits
  * @param failures the failures in the statistics, with their scopes
  * @param costs where the waiting time has gone; empty unless that was asked for
+ * @param members what the phases say about their members, whatever the period
  * @param timeline the generations of a {@link StoreTimeline}; empty unless they were asked for
  */
 public record WaitHistory(
@@ -34,6 +35,7 @@ public record WaitHistory(
     Map<ScopedName, Count> byWait,
     List<Failed> failures,
     WaitCosts costs,
+    Members members,
     List<Timed> timeline) {
 
   /** A number of generations, and how many of them have failed. */
@@ -44,14 +46,24 @@ public record WaitHistory(
   }
 
   /**
+   * The present and former members of teams.
+   *
+   * @param byPhase the agents that each phase has ever required
+   * @param lastArrivals the time of the last arrival of each of their sessions
+   */
+  public record Members(Map<ScopedName, Set<String>> byPhase, Map<String, Instant> lastArrivals) {}
+
+  /**
    * A failed generation.
    *
+   * @param ended when the wait was over
    * @param words the sentences of its cause
    * @param charged the agents of its cause, and those that failed there for other reasons
    * @param keptOpen for a gather, see {@link StageRun#keptOpen}
    */
   public record Failed(
       FailedGeneration generation,
+      Optional<Instant> ended,
       CauseWords words,
       Scope scope,
       Set<String> charged,
