@@ -31,7 +31,7 @@ _sync_diag_options() {
     reopen) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     resume) echo "--color --help --job --json --keep-stderr --no-input --no-keep-stderr --outfile --output --quiet --run --store --verbose --version" ;;
     setup) echo "--allow --color --dry-run --help --job --json --no-input --outfile --output --quiet --remove --run --store --user --verbose --version" ;;
-    stats) echo "--changes --check --color --fail-after --forget-after --help --job --json --no-input --outfile --output --quiet --require-alive --run --store --verbose --version --warn-after" ;;
+    stats) echo "--changes --check --color --fail-after --forget-after --help --job --json --no-input --outfile --output --quiet --require-alive --run --since --store --verbose --version --warn-after" ;;
     status) echo "--action --color --expect --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     step) echo "--color --help --job --json --no-input --outfile --output --quiet --run --stdin --store --timeout --verbose --version" ;;
     sync) echo "--agent --at-least --color --fail-fast --help --job --json --loss-grace --no-input --outfile --output --payload --quiet --quorum --round --run --status --store --timeout --verbose --version --with" ;;
