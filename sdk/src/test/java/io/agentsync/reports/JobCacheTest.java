@@ -18,6 +18,7 @@ import io.agentsync.model.report.Health;
 import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.report.JobSummary;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.text.Scope;
 import io.agentsync.testing.JobProcesses;
 import java.io.IOException;
@@ -152,6 +153,55 @@ class JobCacheTest {
     parallel.reportInParallel();
 
     assertThat(allReports(parallel)).isEqualTo(allReports(newProcess()));
+  }
+
+  /** Writes a job in which a has waited ten seconds for b, and leaves a's session dead. */
+  private void killAWaiter(boolean script) throws IOException {
+    Instant began = jobs.time.now().wall().minusSeconds(30);
+    String arrive =
+        "{'kind':'arrive','op':'%1$s-1','generation':1,'agent':'%1$s','session':'2qxx7mw6wbhs%1$s','view':"
+            + "{'required':['a','b'],'rule':'all','timeoutMillis':60000},'script':%2$s,'at':'%3$s'}";
+    Path points = Files.createDirectories(directory.resolve("runs/killed/jobpoints"));
+    Files.writeString(
+        points.resolve("p.jsonl"),
+        String.join(
+                "\n",
+                "{'kind':'journal','version':1,'epoch':1,'after':0}",
+                arrive.formatted("a", script, began),
+                arrive.formatted("b", script, began.plusSeconds(10)),
+                "")
+            .replace("'", "\""));
+    Files.setLastModifiedTime(points.resolve("p.jsonl"), LONG_AGO);
+    Files.createFile(directory.resolve("jobs/killed.jsonl"));
+    Files.createFile(directory.resolve("sessions/2qxx7mw6wbhsa.lock"));
+  }
+
+  private List<String> waitedForInTheKilledJob() {
+    return newProcess()
+        .reports()
+        .statisticsWithCosts(Instant.MIN)
+        .costs()
+        .byAgent()
+        .keySet()
+        .stream()
+        .filter(it -> it.scope().equals(Scope.ofJob("killed")))
+        .map(ScopedName::id)
+        .toList();
+  }
+
+  @Test
+  void aKilledSyncDoesNotWaitInAFinishedJob() throws IOException {
+    killAWaiter(true);
+
+    assertThat(waitedForInTheKilledJob()).isEmpty();
+  }
+
+  @Test
+  void theDeathOfAServiceChangesNothingInTheJobsThatItHasRun() throws IOException {
+    killAWaiter(false);
+
+    assertThat(waitedForInTheKilledJob()).containsExactly("b");
+    assertThat(read).containsOnlyOnce("killed");
   }
 
   @Test

@@ -72,8 +72,8 @@ import picocli.CommandLine.Option;
         itself have been waiting elsewhere. A failed wait is charged to the root of its cause, and a
         quorum to the agents that met it. A killed agent waits until its last recorded sign of life.
         It counts until the end or the deadline if no record shows its death, as for an unregistered
-        agent in a job or after a cleanup. At a gather, a worker costs the time that it has taken
-        after all others.
+        agent after a cleanup. At a gather, a worker costs the time that it has taken after all
+        others.
 
         A long wait is listed if it failed, if an operator repaired it, or if it took at least 5s
         and ten times the median at its sync point. The five longest are shown.

@@ -38,8 +38,12 @@ public final class SettledJob {
   public record Troubles(
       List<Explanation> causes, List<AgentTrouble> agents, Map<String, Instant> lastFailedRuns) {}
 
-  /** The part for the statistics. */
-  public record Counts(List<CountedWait> waits, List<ChargedWait> charged) {}
+  /**
+   * The part for the statistics.
+   *
+   * @param sessions the charges hold unless one of these is dead
+   */
+  public record Counts(List<CountedWait> waits, List<ChargedWait> charged, List<String> sessions) {}
 
   /** When each wait and each agent last succeeded, by its name without the job's ID. */
   public record Successes(Map<String, Instant> waits, Map<String, Instant> agents) {}

@@ -103,7 +103,7 @@ public final class StatisticsCollector {
   public WaitHistory takeWithCosts(Instant from) {
     since = from;
     CostTally tally = new CostTally(from);
-    WaiterLives lives = charge(tally::add, false, this::add);
+    WaiterLives lives = charge(this::session, tally::add, false, this::add);
     WaitCosts costs = tally.result();
     return history(
         new WaitCosts(
@@ -115,14 +115,25 @@ public final class StatisticsCollector {
   }
 
   private WaiterLives charge(
-      Consumer<ChargedWait> results, boolean timed, Consumer<CountedWait> each) {
-    WaiterLives lives = new WaiterLives(store, time, this::sessions);
+      Function<String, Optional<SessionInfo>> traces,
+      Consumer<ChargedWait> results,
+      boolean timed,
+      Consumer<CountedWait> each) {
+    WaiterLives lives = new WaiterLives(store, time, traces);
     ChargeCollector collector = new ChargeCollector(lives, time.now(), results);
     charges = Optional.of(collector);
     charged = results;
     forEach(id -> true, timed, each);
     collector.finish();
     return lives;
+  }
+
+  private Optional<SessionInfo> session(String id) {
+    return Optional.ofNullable(sessions().get(id));
+  }
+
+  private boolean isDead(String session) {
+    return session(session).filter(it -> it.life() == Life.DEAD).isPresent();
   }
 
   private Map<String, SessionInfo> sessions() {
@@ -137,9 +148,17 @@ public final class StatisticsCollector {
   public Optional<SettledJob.Counts> countsOfSettledJob() {
     List<CountedWait> waits = new ArrayList<>();
     List<ChargedWait> costs = new ArrayList<>();
-    charge(costs::add, true, waits::add);
+    Set<String> asked = new TreeSet<>();
+    charge(
+        session -> {
+          asked.add(session);
+          return Optional.empty();
+        },
+        costs::add,
+        true,
+        waits::add);
     return problems.isEmpty() && waits.stream().noneMatch(it -> it.generations().isEmpty())
-        ? Optional.of(new SettledJob.Counts(waits, costs))
+        ? Optional.of(new SettledJob.Counts(waits, costs, List.copyOf(asked)))
         : Optional.empty();
   }
 
@@ -182,18 +201,17 @@ public final class StatisticsCollector {
   private void forEach(Predicate<String> wanted, boolean timed, Consumer<CountedWait> each) {
     Map<Space, Set<JournalName>> unread = new LinkedHashMap<>();
     for (Space space : jobs.unsettled(spaces)) {
-      Set<JournalName> current = new TreeSet<>(store.list(space));
-      Set<JournalName> names = new TreeSet<>(store.archived(space));
-      names.addAll(current);
-      names.removeIf(it -> !wanted.test(it.id()));
-      unread.put(space, names);
-      journals += current.size();
-      tombstones += store.tombstones(space).size();
+      unread.put(space, list(space, wanted));
     }
     SyncPointReader reader =
         new SyncPointReader(store.prefetch(unread.values().stream().flatMap(Set::stream).toList()));
     for (Space space : spaces) {
       Optional<SettledJob.Counts> settled = jobs.settled(space).map(SettledJob::counts);
+      if (charges.isPresent()
+          && settled.filter(it -> it.sessions().stream().anyMatch(this::isDead)).isPresent()) {
+        settled = Optional.empty();
+        unread.put(space, list(space, wanted));
+      }
       settled.ifPresent(it -> it.charged().forEach(charged));
       List<CountedWait> known = settled.map(SettledJob.Counts::waits).orElse(List.of());
       journals += known.size();
@@ -202,6 +220,16 @@ public final class StatisticsCollector {
           .getOrDefault(space, Set.of())
           .forEach(name -> each.accept(new Count(name, timed).read(reader)));
     }
+  }
+
+  private Set<JournalName> list(Space space, Predicate<String> wanted) {
+    Set<JournalName> current = new TreeSet<>(store.list(space));
+    Set<JournalName> names = new TreeSet<>(store.archived(space));
+    names.addAll(current);
+    names.removeIf(it -> !wanted.test(it.id()));
+    journals += current.size();
+    tombstones += store.tombstones(space).size();
+    return names;
   }
 
   /** Counts the current and the archived journals of one sync point. */

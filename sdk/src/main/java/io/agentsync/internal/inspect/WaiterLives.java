@@ -37,7 +37,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * Finds out which waiters were killed, and when they were last known to be alive. The proof is a
@@ -52,7 +52,7 @@ final class WaiterLives {
   private record Period(RegistrationPeriod registration, Ending ending) {}
 
   private final StoreView store;
-  private final Supplier<Map<String, SessionInfo>> sessions;
+  private final Function<String, Optional<SessionInfo>> sessions;
   private final Registries registries;
   private final SignsOfLifeReader renewals;
   private final Map<String, Moment> lastRecords = new HashMap<>();
@@ -60,7 +60,7 @@ final class WaiterLives {
   private final Set<ScopedName> announcedAgents = new HashSet<>();
   private final Set<String> announcedSessions = new HashSet<>();
 
-  WaiterLives(StoreView store, TimeSource time, Supplier<Map<String, SessionInfo>> sessions) {
+  WaiterLives(StoreView store, TimeSource time, Function<String, Optional<SessionInfo>> sessions) {
     this.store = store;
     this.sessions = sessions;
     this.registries = new Registries(store, time);
@@ -109,11 +109,19 @@ final class WaiterLives {
         || waiter.length().compareTo(AgentLiveness.HEARTBEAT) >= 0;
   }
 
-  /** What is said about a job's past must follow from its own journals, to be worth caching. */
+  /** A service's death says nothing about the jobs that it has run, but a {@code sync}'s does. */
   private Optional<SessionInfo> traceOf(Heading wait, Waiter waiter) {
-    return wait.name().scope().isJob() && wait.ended().isPresent()
-        ? Optional.empty()
-        : Optional.ofNullable(sessions.get().get(waiter.session()));
+    if (!wait.name().scope().isJob() || wait.ended().isEmpty()) {
+      return sessions.apply(waiter.session());
+    }
+    return isOneCall(waiter)
+        ? sessions.apply(waiter.session()).filter(it -> it.life() == Life.DEAD)
+        : Optional.empty();
+  }
+
+  /** Returns whether its process exits with its wait, as a {@code sync} does. */
+  private boolean isOneCall(Waiter waiter) {
+    return !lastRecords.containsKey(waiter.session());
   }
 
   /** Lets the waiters that are in doubt be read together. */
@@ -169,7 +177,7 @@ final class WaiterLives {
         waiter.replaced() || (restart != null && restart.isBefore(arrived.plus(waiter.length())));
     Duration silence = waiter.length().minus(waiter.arrived().elapsedUntil(last));
     return waiter.superseded()
-        || dead.flatMap(SessionInfo::ended).isPresent()
+        || dead.filter(it -> it.ended().isPresent() || isOneCall(waiter)).isPresent()
         || (isBack && (inRegistry || dead.isPresent()))
         // The heartbeats of an agent are on record as long as its session is.
         || (inRegistry
