@@ -151,7 +151,7 @@ class LinkedDirectoriesTest {
       living.registry().registerAgent("living", "", List.of());
       CompletableFuture<SyncResult> unused =
           living.joinOrCreateSyncPoint("open", "living", Set.of("living", "b"));
-      awaitSocket();
+      awaitSocketAndHeartbeat();
       linkedOut(place);
       before = content(outside);
       for (Act act : acts()) {
@@ -163,12 +163,22 @@ class LinkedDirectoriesTest {
     }
   }
 
-  /** A process makes its socket in the background, perhaps just when the link comes. */
-  private void awaitSocket() {
+  /** A process makes these two files in the background, perhaps just when the link comes. */
+  private void awaitSocketAndHeartbeat() throws IOException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (!List.of(root.resolve("bells").toFile().list()).toString().contains(".sock")) {
+    while (!List.of(root.resolve("bells").toFile().list()).toString().contains(".sock")
+        || !hasHeartbeat()) {
       assertThat(System.nanoTime()).isLessThan(end);
       LockSupport.parkNanos(1_000_000);
+    }
+  }
+
+  private boolean hasHeartbeat() throws IOException {
+    try (Stream<Path> files = Files.list(root.resolve("sessions"))) {
+      return files
+          .filter(it -> it.toString().endsWith(SessionFiles.NOTES))
+          .flatMap(it -> HeartbeatFile.read(it).stream())
+          .anyMatch(it -> new String(it, StandardCharsets.UTF_8).contains("living"));
     }
   }
 
