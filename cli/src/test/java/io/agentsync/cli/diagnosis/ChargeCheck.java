@@ -235,12 +235,16 @@ final class ChargeCheck {
             .noneMatch(it -> it.hasArrived() && !it.killed && !it.arrived.isBefore(call.left));
   }
 
-  /** A death has no time, so a later call of an unregistered agent looks like the command's own. */
+  /**
+   * A death has no time, so an unregistered agent's call soon after it looks like the command's
+   * own.
+   */
   private boolean hasTheNameOfAKilledCommand(Entry call) {
     return !call.agent.script.style().isRegistered()
         && played.stream()
             .filter(it -> it.name.equals(call.agent.name) && it.script.style() == Style.EXEC)
-            .anyMatch(it -> it.wasKilled() && it.start < call.agent.start);
+            .filter(it -> it.wasKilled() && it.start < call.agent.start)
+            .anyMatch(it -> call.arrived.isBefore(it.endedAt.plusSeconds(30)));
   }
 
   /** Returns the cause that the last callers of a failed wait got. */

@@ -141,7 +141,7 @@ final class WaiterLives {
     Optional<Period> own =
         Optional.ofNullable(periodsOf(agent).floorEntry(waiter.arrived().wall()))
             .map(Map.Entry::getValue)
-            .filter(it -> speaksFor(it, waiter));
+            .filter(it -> speaksFor(agent, it, waiter));
     Optional<SessionInfo> dead = traceOf(wait, waiter).filter(it -> it.life() == Life.DEAD);
     // On a server, a process that was only cut off continues in a new session.
     if (dead.isPresent()
@@ -185,10 +185,27 @@ final class WaiterLives {
             && silence.compareTo(AgentLiveness.HEARTBEAT.multipliedBy(2)) > 0);
   }
 
-  /** A script's registration says something about its {@code sync} only if both have ended. */
-  private static boolean speaksFor(Period period, Waiter waiter) {
-    Optional<String> session = period.registration().last().session();
-    return session.map(waiter.session()::equals).orElseGet(period.ending()::isFailure);
+  /**
+   * A script's registration says something about a {@code sync} only if the script has failed, and
+   * was still running at the arrival.
+   */
+  private boolean speaksFor(ScopedName agent, Period period, Waiter waiter) {
+    RegistrationPeriod registration = period.registration();
+    if (registration.last().session().isPresent()) {
+      return registration.last().session().get().equals(waiter.session());
+    }
+    Moment arrived = waiter.arrived();
+    return period.ending().isFailure()
+        && registration
+            .end()
+            .map(end -> end.at().elapsedUntil(arrived).isZero())
+            .orElseGet(
+                () ->
+                    factsOf(agent)
+                            .lastSign(agent.id(), registration)
+                            .elapsedUntil(arrived)
+                            .compareTo(AgentLiveness.LATE)
+                        < 0);
   }
 
   /** Without heartbeats, a process may have died long after its last record and its last wait. */
