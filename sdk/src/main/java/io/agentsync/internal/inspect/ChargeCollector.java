@@ -61,7 +61,7 @@ final class ChargeCollector {
     this.results = results;
   }
 
-  /** Takes the next generation. Those of one sync point come together, the oldest first. */
+  /** Takes the next generation. A sync point's generations come together, the oldest first. */
   void add(
       ScopedName name, Generation generation, CountedGeneration counted, Optional<Failed> failure) {
     Counted next = new Counted(name, generation, counted.standing().calledOff(), failure);

@@ -59,7 +59,7 @@ public final class RememberedResults {
     space = SyncSpaces.syncPoints(scope);
   }
 
-  /** Returns a number that is greater than those of all earlier calls and cleanups. */
+  /** Returns a number that is greater than the number of every earlier call and cleanup. */
   public static long now() {
     return EVENTS.incrementAndGet();
   }
