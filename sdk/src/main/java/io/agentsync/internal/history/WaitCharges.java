@@ -39,7 +39,7 @@ import java.util.function.Function;
 public final class WaitCharges {
 
   /** Leaves room to add a deadline to any time. */
-  private static final long MOST_SECONDS = Duration.ofNanos(Long.MAX_VALUE / 8).getSeconds();
+  private static final long MOST_SECONDS = Duration.ofNanos(Long.MAX_VALUE / 8).toSeconds();
 
   /**
    * An arrival that its caller has not withdrawn, so that its process may have been killed.
