@@ -69,11 +69,11 @@ import picocli.CommandLine.Option;
 
         Each second that an agent has waited is charged, in equal shares, to the agents that were
         still missing, so 7 agents that wait for 3s make 21s. An agent that was waited for may
-        itself have been waiting elsewhere. A failed wait is charged to the root of its cause, and a
-        quorum to the agents that met it. A killed agent waits until its last recorded sign of life.
-        It counts until the end or the deadline if no record shows its death, as for an unregistered
-        agent after a cleanup. At a gather, a worker costs the time that it has taken after all
-        others.
+        itself have been waiting elsewhere. A failed wait is charged to the agent at the root of its
+        cause. If a quorum was met, only the agents that arrived are charged. A killed agent counts
+        as waiting until its last recorded sign of life. If no record shows its death, as for an
+        unregistered agent after a cleanup, it counts until the end or the deadline. At a gather, a
+        worker costs the time that it has taken after all others.
 
         A long wait is listed if it failed, if an operator repaired it, or if it took at least 5s
         and ten times the median at its sync point. The five longest are shown.
@@ -137,7 +137,7 @@ final class StatsCommand extends Subcommand<Object> {
       paramLabel = "DURATION",
       converter = DurationConverter.class,
       description =
-          "Count only the waits, jobs and crashes that have ended within DURATION. What is wrong"
+          "Count only the waits, jobs and crashes of the last DURATION. What is wrong"
               + " now is always shown. Not for the check, Nagios or Prometheus.")
   Optional<Duration> since = Optional.empty();
 

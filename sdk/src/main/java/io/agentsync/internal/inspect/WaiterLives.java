@@ -79,7 +79,7 @@ final class WaiterLives {
       if (end != null && new OperationIds(session).isOwn(end.op())) {
         noteSign(session, end.at());
       } else if (!claim.caller().equals(Caller.SCRIPT) || claim.membership().isPresent()) {
-        // Each sync is a session with one arrival, which would only fill the memory.
+        // A plain sync is left out, because its session has no other record. See isOneCall.
         noteSign(session, claim.at());
       }
     }
