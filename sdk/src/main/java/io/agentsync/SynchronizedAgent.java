@@ -105,9 +105,7 @@ public abstract class SynchronizedAgent {
     this.synchronizer = Arguments.require("synchronizer", synchronizer);
     this.results = new RememberedResults(name);
     synchronizer.tellCleanupsTo(results);
-    if (synchronizer.run().isEmpty()) {
-      AgentObjects.add(synchronizer.location(), name);
-    }
+    AgentObjects.add(synchronizer.location(), synchronizer.context.scope(), name);
   }
 
   /**

@@ -117,7 +117,9 @@ public record Cause(
     return switch (CauseTraits.of(kind).fix()) {
       case MANUAL -> false;
       case EXTEND_ONLY -> subcommand.equals("extend");
-      case AUTOMATIC -> kind == CauseKind.MISSPELT_SYNC_POINT || !subcommand.equals("abort");
+      case AUTOMATIC ->
+          !subcommand.equals("status")
+              && (kind == CauseKind.MISSPELT_SYNC_POINT || !subcommand.equals("abort"));
     };
   }
 

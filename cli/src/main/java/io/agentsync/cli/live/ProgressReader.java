@@ -44,7 +44,15 @@ public record ProgressReader(Reports reports, Instant now) {
   public ProgressMark ofCauses(List<Explanation> causes) {
     Activities read = reports.activities(agentsOf(causes));
     return new ProgressMark(
-        now, read.byAgent(), Map.of(), Scope.NONE, List.of(), List.of(), Set.of(), read.sleeps());
+        now,
+        read.byAgent(),
+        Map.of(),
+        Map.of(),
+        Scope.NONE,
+        List.of(),
+        List.of(),
+        Set.of(),
+        read.sleeps());
   }
 
   private static List<ScopedName> agentsOf(List<Explanation> causes) {
@@ -68,6 +76,7 @@ public record ProgressReader(Reports reports, Instant now) {
         now,
         activities,
         found.waiting(),
+        found.arrivals(),
         Scope.NONE,
         found.gathers(),
         found.teams(),

@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The registered agents and what they are doing. Those that need attention come first. */
 record AgentsView(
@@ -188,12 +189,13 @@ record AgentsView(
     }
     ProgressMark own = progress.around(agent);
     Optional<String> evidence = own.evidence(agent.info());
+    Optional<String> label = agent.info().lastAction();
+    Stream<Optional<String>> clauses =
+        own.isActionOver(agent.info())
+            ? Stream.of(evidence, label.map("last reported \"%s\""::formatted))
+            : Stream.of(label, evidence);
     Optional<String> action =
-        agent
-            .info()
-            .lastAction()
-            .map(last -> last + evidence.map("; "::concat).orElse(""))
-            .or(() -> evidence);
+        clauses.flatMap(Optional::stream).reduce((first, second) -> first + "; " + second);
     if (action.isEmpty() && own.work(agent.info()).isPresent()) {
       return own.inPhase(agent.info()).orElseThrow();
     }

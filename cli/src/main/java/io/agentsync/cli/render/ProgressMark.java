@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  *     look stalled on a screen that has not been refreshed.
  * @param activities the activity of each registered agent
  * @param waits the sync point at which each agent is blocked
+ * @param arrivals when each agent has last arrived
  * @param scope where the agents are that it is asked about
  * @param gathers the gathers of the agents' jobs
  * @param teams the teams in the agents' jobs and runs
@@ -42,6 +43,7 @@ public record ProgressMark(
     Instant readAt,
     Map<ScopedName, AgentActivity> activities,
     Map<ScopedName, String> waits,
+    Map<ScopedName, Instant> arrivals,
     Scope scope,
     List<WaitStatus> gathers,
     List<Team> teams,
@@ -56,7 +58,7 @@ public record ProgressMark(
       Map<ScopedName, AgentActivity> activities,
       Map<ScopedName, String> waits,
       Scope scope) {
-    this(readAt, activities, waits, scope, List.of(), List.of(), Set.of(), Sleeps.NONE);
+    this(readAt, activities, waits, Map.of(), scope, List.of(), List.of(), Set.of(), Sleeps.NONE);
   }
 
   public static final ProgressMark NONE =
@@ -67,11 +69,13 @@ public record ProgressMark(
 
   /** Returns the progress of the agents of a job, or of those outside jobs. */
   public ProgressMark in(Scope other) {
-    return new ProgressMark(readAt, activities, waits, other, gathers, teams, suspended, sleeps);
+    return new ProgressMark(
+        readAt, activities, waits, arrivals, other, gathers, teams, suspended, sleeps);
   }
 
   public ProgressMark withSuspended(Set<ScopedName> agents) {
-    return new ProgressMark(readAt, activities, waits, scope, gathers, teams, agents, sleeps);
+    return new ProgressMark(
+        readAt, activities, waits, arrivals, scope, gathers, teams, agents, sleeps);
   }
 
   /** Returns whether an agent's process is suspended, which matters more than what it was doing. */
@@ -119,6 +123,16 @@ public record ProgressMark(
     return agent.waitingAt().isPresent() || agent.liveness() == Liveness.DEAD
         ? agent.waitingAt()
         : Optional.ofNullable(waits.get(ScopedName.ofAgent(agent.agentId(), scope)));
+  }
+
+  /** Returns whether an agent has arrived somewhere since it reported its last action. */
+  public boolean isActionOver(AgentInfo agent) {
+    Instant arrived =
+        arrivals.getOrDefault(ScopedName.ofAgent(agent.agentId(), scope), Instant.MIN);
+    return of(agent.agentId())
+        .flatMap(AgentActivity::step)
+        .filter(step -> step.since().isBefore(arrived))
+        .isPresent();
   }
 
   /** Returns whether an agent should be making progress, because nothing else explains a pause. */

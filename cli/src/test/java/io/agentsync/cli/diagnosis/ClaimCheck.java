@@ -6,6 +6,7 @@ import io.agentsync.cli.diagnosis.PlayedAgent.End;
 import io.agentsync.cli.diagnosis.RandomProgram.Style;
 import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.diagnosis.RootCauses.Root;
+import io.agentsync.internal.diagnosis.reason.EarlierPass.BeforeRestart;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Latecomer;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.CrashLoop;
@@ -14,8 +15,10 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.DiedWaiting;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ReportedError;
 import io.agentsync.internal.diagnosis.reason.LastProcess;
+import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.RunningAgent;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.TimeoutTooShort;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
@@ -67,6 +70,7 @@ final class ClaimCheck {
   List<String> faultsOf(RootCauses diagnosis) {
     List<Root> shown = diagnosis.rated();
     shown.forEach(root -> checkFacts(root.cause()));
+    diagnosis.all().forEach(it -> checkHeadline(it.cause().message()));
     for (SyncStatus wait : waits) {
       Optional<RootCause> stored =
           diagnosis.ofFailure(wait.syncId()).map(StoredReasons::write).map(StoredReasons::read);
@@ -151,11 +155,18 @@ final class ClaimCheck {
             calledWithoutArriving(agent)
                 || lastCall(agent).filter(it -> it.client().ended != running).isPresent();
       }
+      checkActivity(agent, cause);
       require(isTrue, "false about " + agent + ": " + reason.getClass().getSimpleName(), cause);
     }
     if (reason instanceof Latecomer it && it.inTurn()) {
       require(
           it.late().known().stream().allMatch(this::sharesItsThread), "no thread is shared", cause);
+    }
+    if (cause.earlierPass().orElse(null) instanceof BeforeRestart pass) {
+      require(
+          pass.restarted().known().stream().allMatch(this::hasRunBefore),
+          "a waiting agent was not restarted",
+          cause);
     }
     if (reason instanceof OutOfStep it) {
       // The team may have passed a sync point without it, through an excuse or with the arrival of
@@ -163,6 +174,30 @@ final class ClaimCheck {
       require(
           it.restarted().known().stream().allMatch(id -> wasExcused(id) || wasStoodInFor(id)),
           "no agent was restarted alone",
+          cause);
+    }
+  }
+
+  private void checkHeadline(String message) {
+    for (PlayedAgent agent : present) {
+      for (String activity : agent.activities.keySet()) {
+        require(
+            !message.contains(activity) || !agent.hasArrivedAfter(activity),
+            "an activity from before an arrival is shown as current",
+            message);
+      }
+    }
+  }
+
+  /** The cause of an earlier wait describes the agent as it was then. */
+  private void checkActivity(String agent, RootCause cause) {
+    LastSign sign = cause.reason().sign();
+    if (cause.reason() instanceof RunningAgent
+        && sign.action().isPresent()
+        && areOpen(cause.waits())) {
+      require(
+          sign.actionIsOver() == onRecord(agent).orElseThrow().hasArrivedAfter(sign.action().get()),
+          "the activity of " + agent + " is misdated",
           cause);
     }
   }
@@ -225,6 +260,10 @@ final class ClaimCheck {
 
   private boolean calledWithoutArriving(String agent) {
     return onRecord(agent).filter(PlayedAgent::hasCalledWithoutArriving).isPresent();
+  }
+
+  private boolean hasRunBefore(String agent) {
+    return played.stream().filter(it -> it.name.equals(agent) && it.started).count() > 1;
   }
 
   private boolean wasExcused(String agent) {

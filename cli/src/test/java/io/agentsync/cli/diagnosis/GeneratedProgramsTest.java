@@ -182,7 +182,7 @@ class GeneratedProgramsTest {
   private List<String> outcomes(long seed, Fault fault, boolean chains) throws Exception {
     Random random = random(seed);
     try (ProgramPlayer player =
-        new ProgramPlayer(directory.resolve(seed + "-" + chains), random, chains)) {
+        new ProgramPlayer(directory.resolve(seed + "-" + chains), random, random(~seed), chains)) {
       player.play(RandomProgram.inOneStyle(Style.PLAIN, fault, random, ""));
       return player.outcomes();
     }
@@ -228,7 +228,7 @@ class GeneratedProgramsTest {
       long seed, BiFunction<Random, String, List<RandomProgram>> runs) throws Exception {
     Random random = random(seed);
     try (ProgramPlayer player =
-        new ProgramPlayer(directory.resolve("s" + seed), random, seed % 3 == 0)) {
+        new ProgramPlayer(directory.resolve("s" + seed), random, random(~seed), seed % 3 == 0)) {
       players.add(player);
       try {
         for (RandomProgram run :

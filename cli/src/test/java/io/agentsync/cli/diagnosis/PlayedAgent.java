@@ -28,9 +28,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -162,6 +164,10 @@ final class PlayedAgent {
   final List<Entry> entries = new CopyOnWriteArrayList<>();
   final List<Call> calls = new CopyOnWriteArrayList<>();
   final List<WaitError> errors = new CopyOnWriteArrayList<>();
+
+  /** When the agent has reported each of its activities. */
+  final Map<String, Instant> activities = new ConcurrentHashMap<>();
+
   volatile boolean threwItself;
   volatile End end = End.NONE;
   volatile boolean started;
@@ -608,6 +614,25 @@ final class PlayedAgent {
       errors.add(WaitError.of(entry, ran.json()));
       throw new Thrown();
     }
+  }
+
+  /** Reports an activity, if the agent is registered and between two of its steps. */
+  void report(String activity) {
+    if (!script.style().isRegistered() || !started || main.busy || cleaningUp || end != End.NONE) {
+      return;
+    }
+    activities.put(activity, ledger.now());
+    if (script.style().isJava()) {
+      Objects.requireNonNull(execution).reportDoing(activity);
+    } else {
+      process.synchronizer().registry().updateAgentStatus(name, AgentStatus.ACTIVE, activity);
+    }
+  }
+
+  /** Returns whether the agent has reported an activity, and has arrived somewhere later. */
+  boolean hasArrivedAfter(String activity) {
+    Instant reported = activities.getOrDefault(activity, Instant.MAX);
+    return entries.stream().anyMatch(it -> it.hasArrived() && it.arrived.isAfter(reported));
   }
 
   /** Decides how the agent ends at its next interrupt, wherever it is. */

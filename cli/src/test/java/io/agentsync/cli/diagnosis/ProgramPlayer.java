@@ -84,6 +84,10 @@ final class ProgramPlayer implements AutoCloseable {
 
   private final Path directory;
   private final Random random;
+
+  /** Draws the reports of activities, so that they do not change the program of a seed. */
+  private final Random reports;
+
   private final boolean chains;
   private final ManualTime time = new ManualTime();
   private final JournalStore store;
@@ -121,11 +125,12 @@ final class ProgramPlayer implements AutoCloseable {
   /**
    * @param chains whether the Java agents chain their work to their waits
    */
-  ProgramPlayer(Path directory, Random random, boolean chains) throws IOException {
+  ProgramPlayer(Path directory, Random random, Random reports, boolean chains) throws IOException {
     this.chains = chains;
     QuickStore.create(directory);
     this.directory = directory;
     this.random = random;
+    this.reports = reports;
     this.store = Engines.open(directory.toString(), Durability.PROCESS);
     this.heartbeats = new Client(directory, heartbeatTime::get);
   }
@@ -415,6 +420,11 @@ final class ProgramPlayer implements AutoCloseable {
   }
 
   private void step(Runnable move) throws Exception {
+    for (PlayedAgent agent : agents) {
+      if (reports.nextInt(6) == 0) {
+        agent.report("[task %d of %s]".formatted(log.size(), agent.name));
+      }
+    }
     ledger.advance(STEP);
     move.run();
     settleAndCheck();

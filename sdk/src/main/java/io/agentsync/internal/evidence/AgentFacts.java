@@ -247,6 +247,11 @@ public final class AgentFacts implements Facts.Registry {
   }
 
   @Override
+  public boolean wasCreatedByWaiter(Scope where, String id) {
+    return all.wasCreatedByWaiter(where, id);
+  }
+
+  @Override
   public boolean isStopped(AgentInfo agent) {
     return agent.process().filter(ProcessTable::isStopped).isPresent();
   }

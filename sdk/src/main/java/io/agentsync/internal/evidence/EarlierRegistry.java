@@ -121,6 +121,11 @@ record EarlierRegistry(AgentFacts now, Instant then, boolean deserted) implement
   }
 
   @Override
+  public boolean wasCreatedByWaiter(Scope where, String id) {
+    return now.wasCreatedByWaiter(where, id);
+  }
+
+  @Override
   public boolean isStopped(AgentInfo agent) {
     return false;
   }

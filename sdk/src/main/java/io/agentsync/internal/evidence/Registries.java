@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -79,6 +80,7 @@ public final class Registries {
   private final Set<JournalName> expected = new HashSet<>();
 
   private int groups;
+  private BiPredicate<Scope, String> createdByWaiter = (scope, agent) -> false;
 
   /** Creates a reader that reads only the agents that it is asked about. */
   public Registries(StoreView store, TimeSource time) {
@@ -93,6 +95,16 @@ public final class Registries {
     this.reader = new AgentReader(store, time);
     this.statuses = new SignsOfLifeReader(store);
     this.exits = new AgentExits(store);
+  }
+
+  /** Takes the agents that a waiting process has created, which only that process knows. */
+  Registries knowing(BiPredicate<Scope, String> created) {
+    createdByWaiter = created;
+    return this;
+  }
+
+  boolean wasCreatedByWaiter(Scope scope, String agent) {
+    return createdByWaiter.test(scope, agent);
   }
 
   /** Returns the registry that the sync points of a space use. */

@@ -21,6 +21,7 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Sleeps;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -88,6 +90,7 @@ public final class WaitExplainer {
 
   private final StoreView store;
   private final TimeSource time;
+  private final BiPredicate<Scope, String> created;
   private final ScheduledThreadPoolExecutor thread = Threads.scheduler("agent-sync-causes");
   private final Queue<CauseRequest> requests = new ConcurrentLinkedQueue<>();
   private final boolean remote;
@@ -175,6 +178,16 @@ public final class WaitExplainer {
   }
 
   public WaitExplainer(JournalStore source, TimeSource time) {
+    this(source, time, (scope, agent) -> false);
+  }
+
+  /**
+   * Creates an instance that also knows this process's agents.
+   *
+   * @param created tests whether this process has created an agent for the store
+   */
+  public WaitExplainer(JournalStore source, TimeSource time, BiPredicate<Scope, String> created) {
+    this.created = created;
     this.store = StoreView.of(source);
     this.time = time;
     this.remote = !store.onOneMachine();
@@ -403,7 +416,7 @@ public final class WaitExplainer {
     Map<JournalName, Predicate<Subject>> awaited = new HashMap<>();
     due.forEach(each -> awaited.merge(each.about().point(), each.about()::is, Predicate::and));
     related.readUnlessFitting(awaited);
-    Registries read = new Registries(store.around(spaces), time, memory);
+    Registries read = new Registries(store.around(spaces), time, memory).knowing(created);
     read.prefetch(likelyAgents(due));
     if (remote) {
       early = earlyAnswers(due, read);

@@ -7,6 +7,7 @@ import io.agentsync.internal.follow.JournalHistory;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.PhaseMarks;
 import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.history.Instants;
 import io.agentsync.internal.inspect.Examination.Examined;
 import io.agentsync.internal.inspect.Examination.SpaceReader;
 import io.agentsync.internal.inspect.SubjectReader.InSpace;
@@ -24,14 +25,18 @@ import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Story;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.Whereabouts;
 import io.agentsync.model.text.Scope;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -183,11 +188,30 @@ public final class StoreInspector {
     }
     return new Whereabouts(
         BlockedAgents.at(points, agents),
+        lastArrivals(points),
         points.stream()
             .filter(it -> it.scope().isJob() && it.gather().isPresent())
             .map(this::statusOf)
             .toList(),
         teams);
+  }
+
+  private static Map<ScopedName, Instant> lastArrivals(List<Subject> points) {
+    Map<ScopedName, Instant> last = new HashMap<>();
+    for (Subject point : points) {
+      point
+          .seen()
+          .forEach(
+              (agent, seen) ->
+                  seen.arrivalOf(agent)
+                      .ifPresent(
+                          at ->
+                              last.merge(
+                                  ScopedName.ofAgent(agent, point.scope()),
+                                  at.wall(),
+                                  Instants::later)));
+    }
+    return last;
   }
 
   public SubjectReader subjects() {

@@ -8,6 +8,7 @@ import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.NamesInUse;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.agents.RegisteredAgents;
+import io.agentsync.internal.session.context.AgentObjects;
 import io.agentsync.internal.session.context.ClockInquiries;
 import io.agentsync.internal.session.context.SessionClock;
 import io.agentsync.internal.session.context.SessionContext;
@@ -105,7 +106,11 @@ public final class StoreSession {
 
   /** Opens a session, and begins to listen for notifications. */
   static StoreSession open(JournalStore store, TimeSource time, Moment began) {
-    WaitExplainer explainer = new WaitExplainer(new CombinedStore(store.withShortTimeout()), time);
+    WaitExplainer explainer =
+        new WaitExplainer(
+            new CombinedStore(store.withShortTimeout()),
+            time,
+            (scope, agent) -> AgentObjects.contains(store.location(), scope, agent));
     StoreSession session =
         new StoreSession(store, time, Ticker.SYSTEM, began, SessionLimits.standard(), explainer);
     session.notifications.start(session::isInUse);

@@ -39,6 +39,8 @@ public record CauseFacts(
           Fact.OTHERS,
           Fact.MARKS,
           Fact.LACKED,
+          Fact.BEFORE_RESTART,
+          Fact.REPORTED,
           Fact.ACTION,
           Fact.STALL,
           Fact.FRAME,
@@ -121,7 +123,12 @@ public record CauseFacts(
     GAVE_UP,
     PASSED,
     PASSED_POINT,
-    LACKED
+    LACKED,
+    REPORTED,
+    ARRIVED,
+    CREATED,
+    BEFORE_RESTART,
+    FAILED_AT
   }
 
   /** The agents that wait at a sync point, and those that they wait for. */

@@ -33,6 +33,14 @@ public sealed interface Action {
     }
   }
 
+  /** Clearing the status ERROR. Only a person can tell whether the agent has recovered. */
+  record ClearError(Scope scope, String agent) implements Action {
+    @Override
+    public List<String> command() {
+      return words(ScopedName.registryOf(scope), "status", agent, "ACTIVE");
+    }
+  }
+
   /** Removing the failed sync points. */
   record Cleanup(Scope scope) implements Action {
     @Override

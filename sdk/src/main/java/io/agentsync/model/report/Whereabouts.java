@@ -1,5 +1,6 @@
 package io.agentsync.model.report;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -7,7 +8,11 @@ import java.util.Map;
  * What the waits of some jobs and runs say about their agents.
  *
  * @param waiting the sync point at which each blocked agent is waiting
+ * @param arrivals when each agent has last arrived or delivered
  * @param gathers the gathers of the jobs
  */
 public record Whereabouts(
-    Map<ScopedName, String> waiting, List<WaitStatus> gathers, List<Team> teams) {}
+    Map<ScopedName, String> waiting,
+    Map<ScopedName, Instant> arrivals,
+    List<WaitStatus> gathers,
+    List<Team> teams) {}

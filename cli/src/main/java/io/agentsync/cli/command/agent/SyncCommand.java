@@ -30,8 +30,10 @@ import picocli.CommandLine.TypeConversionException;
     description = "Arrive at a sync point and wait for the other agents.",
     footer =
         """
-        Every agent gets the same outcome. Exits with 0 if the outcome is COMPLETED or FORCED, and
-        with 1 otherwise. Interrupting the command withdraws the arrival.
+        All agents that are waiting when a generation ends get the same outcome. An agent that
+        comes later begins the next generation, unless a job or run replays a completed one. Exits
+        with 0 if the outcome is COMPLETED or FORCED, and with 1 otherwise. Interrupting the
+        command withdraws the arrival.
         """)
 public final class SyncCommand extends Subcommand<ExitCode> {
 

@@ -128,6 +128,11 @@ public record Facts(
       return false;
     }
 
+    /** Returns whether this process is waiting, and has created an agent with this name. */
+    default boolean wasCreatedByWaiter(Scope scope, String id) {
+      return false;
+    }
+
     boolean isStopped(AgentInfo agent);
 
     /** Returns whether an agent's {@code exec} has ended, and its command cannot be seen. */
@@ -345,6 +350,11 @@ public record Facts(
   /** Returns whether a registered agent is proven dead, or has reported an error. */
   public static boolean hasFailed(AgentInfo agent) {
     return agent.liveness() == Liveness.DEAD || agent.status() == AgentStatus.ERROR;
+  }
+
+  /** Returns whether an agent is registered and active. */
+  public boolean isAtWork(String id) {
+    return agent(id).filter(AgentInfo::active).isPresent();
   }
 
   /** Returns whether an agent is proven dead. */

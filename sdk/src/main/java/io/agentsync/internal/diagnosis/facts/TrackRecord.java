@@ -6,6 +6,8 @@ import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.PhaseAttempt;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.SyncRecord.Head;
+import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOutcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -102,23 +104,26 @@ public record TrackRecord(
   /**
    * An agent's arrival in a generation that has completed.
    *
+   * @param earlier the latest time at which the agent may have passed before
    * @param looping whether any one session of the agent has passed twice in a row
    * @param withPayload whether the agent has brought a payload, this time or earlier
    */
   public record Pass(
       Instant at,
       Instant completed,
+      Instant earlier,
       Optional<String> session,
       boolean looping,
       boolean withPayload) {
 
-    private Pass after(Pass earlier) {
+    private Pass after(Pass previous) {
       return new Pass(
           at,
           completed,
+          previous.at,
           session,
-          earlier.looping || (session.isPresent() && session.equals(earlier.session)),
-          withPayload || earlier.withPayload);
+          previous.looping || (session.isPresent() && session.equals(previous.session)),
+          withPayload || previous.withPayload);
     }
   }
 
@@ -218,6 +223,11 @@ public record TrackRecord(
     if (point.open().isEmpty()) {
       return point.newest().map(this::withRoundOf).orElse(this);
     }
+    long since = point.generations().get(0).number();
+    Instant archived =
+        since == 1
+            ? Instant.MIN
+            : point.head().flatMap(Head::at).map(Moment::wall).orElse(Instant.MAX);
     Map<String, Integer> passes = new HashMap<>();
     Map<String, Pass> latest = new HashMap<>();
     for (Generation generation : point.generations()) {
@@ -226,13 +236,13 @@ public record TrackRecord(
         for (Arrive claim : generation.claims()) {
           latest.merge(
               claim.agent(),
-              new Pass(claim.at().wall(), end, claim.session(), false, claim.hasPayload()),
+              new Pass(
+                  claim.at().wall(), end, archived, claim.session(), false, claim.hasPayload()),
               (earlier, next) -> next.after(earlier));
         }
         generation.arrived().forEach(agent -> passes.merge(agent, 1, Integer::sum));
       }
     }
-    long since = point.generations().get(0).number();
     Optional<PhaseAttempt> phase = point.open().flatMap(Generation::asPhase);
     Usage used =
         new Usage(

@@ -149,15 +149,31 @@ public sealed interface EndedAgent extends Reason {
     }
   }
 
-  /** It has reported an error, thrown an exception, or delivered a failure. */
-  record Failed(Optional<String> error, LastSign sign, ErrorClue clue) implements ReportedError {
+  /**
+   * It has reported an error, thrown an exception, or delivered a failure.
+   *
+   * @param arrivedSince where it has arrived since it reported the error, so it may have recovered
+   */
+  record Failed(
+      Optional<String> error, LastSign sign, ErrorClue clue, Optional<String> arrivedSince)
+      implements ReportedError {
+
+    public Failed(Optional<String> error, LastSign sign, ErrorClue clue) {
+      this(error, sign, clue, Optional.empty());
+    }
+
     public Failed(Optional<String> error, LastSign sign) {
       this(error, sign, ErrorClue.NONE);
     }
 
     @Override
     public List<?> key() {
-      return List.of(error, clue.frame());
+      return List.of(news(), arrivedSince.isPresent());
+    }
+
+    @Override
+    public List<?> news() {
+      return List.of(Failed.class.getSimpleName(), List.of(error, clue.frame()));
     }
   }
 

@@ -1,5 +1,7 @@
 package io.agentsync.internal.diagnosis.reason;
 
+import io.agentsync.internal.diagnosis.reason.EarlierPass.BeforeRestart;
+import io.agentsync.internal.diagnosis.reason.EarlierPass.WithOldTeam;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Latecomer;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.QuorumMismatch;
@@ -47,6 +49,7 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle.Proof;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Damaged;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Incomplete;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.MissedFailure;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Paused;
@@ -151,6 +154,14 @@ record FactReader(CauseFacts facts) {
             : Proof.ALL_BLOCKED;
     if (has(Fact.PHASE)) {
       return new RepeatedPhase(proof, text(Fact.PHASE));
+    } else if (has(Fact.FAILED_AT)) {
+      return new MissedFailure(
+          proof,
+          text(Fact.FAILED_AT),
+          text(Fact.NAME),
+          facts.get(Fact.TEXT),
+          time(Fact.SINCE),
+          names(Fact.LATE));
     }
     return has(Fact.POINT)
         ? new OutOfStep(proof, names(Fact.NAMES), text(Fact.POINT), has(Fact.STARTUP))
@@ -168,10 +179,17 @@ record FactReader(CauseFacts facts) {
         .map(it -> new Guess(it, facts.get(Fact.ABOUT).orElse(""), number(Fact.FIGURE).orElse(0L)));
   }
 
-  Optional<OldTeam> oldTeam() {
-    return has(Fact.PASSED_POINT) && has(Fact.LACKED)
-        ? time(Fact.PASSED).map(it -> new OldTeam(text(Fact.PASSED_POINT), it, names(Fact.LACKED)))
-        : Optional.empty();
+  Optional<EarlierPass> earlierPass() {
+    Instant passed = time(Fact.PASSED).orElse(null);
+    if (passed == null || !has(Fact.PASSED_POINT)) {
+      return Optional.empty();
+    } else if (has(Fact.LACKED)) {
+      return Optional.of(new WithOldTeam(text(Fact.PASSED_POINT), passed, names(Fact.LACKED)));
+    } else if (has(Fact.BEFORE_RESTART)) {
+      return Optional.of(
+          new BeforeRestart(text(Fact.PASSED_POINT), passed, names(Fact.BEFORE_RESTART)));
+    }
+    return Optional.empty();
   }
 
   private Left.How departure() {
@@ -208,7 +226,7 @@ record FactReader(CauseFacts facts) {
     return error.isPresent() && sign().equals(LastSign.NONE)
         ? StoredReasons.ofDelivery(
             error.get(), Limit.read(facts.get(Fact.LIMIT), error.get()), clue())
-        : new Failed(error, sign(), clue());
+        : new Failed(error, sign(), clue(), facts.get(Fact.ARRIVED));
   }
 
   private ErrorClue clue() {
@@ -279,7 +297,8 @@ record FactReader(CauseFacts facts) {
         time(Fact.BEGAN),
         time(Fact.SINCE),
         facts.get(Fact.POINT),
-        facts.get(Fact.ACTION),
+        facts.get(Fact.ACTION).or(() -> facts.get(Fact.REPORTED)),
+        !has(Fact.ACTION) && has(Fact.REPORTED),
         facts.get(Fact.STALL));
   }
 

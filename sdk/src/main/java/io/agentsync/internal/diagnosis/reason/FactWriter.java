@@ -42,6 +42,7 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Damaged;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.MissedFailure;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Paused;
@@ -81,7 +82,8 @@ record FactWriter(CauseFacts bare) {
     } else if (reason instanceof CrashLoop it) {
       return of(it.last()).with(Fact.CRASHES, it.crashes()).with(Fact.RESTARTED, it.restarted());
     } else if (reason instanceof Failed it) {
-      return withLimit(clue(it).withError(it.error()), Optional.empty());
+      return withLimit(clue(it).withError(it.error()), Optional.empty())
+          .with(Fact.ARRIVED, it.arrivedSince());
     } else if (reason instanceof PassedOn it) {
       return clue(it).withError(it.error());
     } else if (reason instanceof ArrivedFailed it) {
@@ -208,6 +210,13 @@ record FactWriter(CauseFacts bare) {
           .with(Fact.POINT, it.syncId())
           .with(Fact.NAMES, unlessEmpty(it.restarted()))
           .with(Fact.STARTUP, ifTrue(it.beforePhases()));
+    } else if (reason instanceof MissedFailure it) {
+      return cycle(it)
+          .with(Fact.FAILED_AT, it.syncId())
+          .with(Fact.NAME, it.reporter())
+          .with(Fact.TEXT, it.error())
+          .with(Fact.SINCE, it.at())
+          .with(Fact.LATE, it.missedBy().joined());
     } else if (reason instanceof RepeatedPhase it) {
       return cycle(it).with(Fact.PHASE, it.phase());
     } else if (reason instanceof Aborted it) {
@@ -253,7 +262,8 @@ record FactWriter(CauseFacts bare) {
         .with(Fact.BEGAN, sign.began())
         .with(Fact.SINCE, sign.at())
         .with(Fact.POINT, sign.point())
-        .with(Fact.ACTION, sign.action());
+        .with(Fact.ACTION, sign.currentAction())
+        .with(Fact.REPORTED, sign.earlierAction());
   }
 
   private CauseFacts work(Reason reason) {

@@ -36,7 +36,8 @@ import java.util.stream.Stream;
  * @param failures the note on the missing agents' own failures, if the reason is something else
  * @param style how the agents that have to change are written
  * @param together whether the agents run under {@code Agents.executeAll}
- * @param oldTeam present if they have just passed without some of the waiting agents
+ * @param earlierPass a pass after which the agents may not expect to meet at the sync point again
+ * @param createdByWaiter whether a waiting process has created agents with these names
  */
 public record RootCause(
     Reason reason,
@@ -52,7 +53,8 @@ public record RootCause(
     Optional<Text> failures,
     Style style,
     boolean together,
-    Optional<OldTeam> oldTeam) {
+    Optional<EarlierPass> earlierPass,
+    boolean createdByWaiter) {
 
   /** Says how many of the first waits are in another run, or outside any run. */
   public record ForeignWaits(long count, Optional<String> run) {}
@@ -77,7 +79,8 @@ public record RootCause(
         Optional.empty(),
         Style.UNKNOWN,
         false,
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   /** Merges the causes that share a reason, and keeps their order. */
@@ -143,7 +146,8 @@ public record RootCause(
         reason.getClass(),
         kind(),
         reason.key(),
-        oldTeam,
+        earlierPass,
+        createdByWaiter,
         hint.filter(it -> it.kind() != Guess.Kind.PASSED_ON));
   }
 
@@ -216,8 +220,12 @@ public record RootCause(
     return edit(it -> it.firstPoint = Optional.of(syncId));
   }
 
-  public RootCause with(OldTeam passed) {
-    return edit(it -> it.oldTeam = Optional.of(passed));
+  public RootCause with(EarlierPass pass) {
+    return edit(it -> it.earlierPass = Optional.of(pass));
+  }
+
+  public RootCause asCreatedByWaiter() {
+    return edit(it -> it.createdByWaiter = true);
   }
 
   public RootCause with(Style written) {
@@ -247,7 +255,8 @@ public record RootCause(
         it.failures,
         it.style,
         it.together,
-        it.oldTeam);
+        it.earlierPass,
+        it.createdByWaiter);
   }
 
   private final class Draft {
@@ -263,6 +272,7 @@ public record RootCause(
     Optional<Text> failures = failures();
     Style style = style();
     boolean together = together();
-    Optional<OldTeam> oldTeam = oldTeam();
+    Optional<EarlierPass> earlierPass = earlierPass();
+    boolean createdByWaiter = createdByWaiter();
   }
 }

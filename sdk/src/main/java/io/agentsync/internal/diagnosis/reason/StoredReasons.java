@@ -1,5 +1,7 @@
 package io.agentsync.internal.diagnosis.reason;
 
+import io.agentsync.internal.diagnosis.reason.EarlierPass.BeforeRestart;
+import io.agentsync.internal.diagnosis.reason.EarlierPass.WithOldTeam;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
@@ -43,7 +45,8 @@ public final class StoredReasons {
   public static CauseFacts write(RootCause cause) {
     boolean onlyLate = cause.reason() instanceof Cycle it && it.proof() == Proof.MAY_CONTINUE;
     CauseKind kind = onlyLate ? CauseKind.DEADLINE_PASSED : cause.kind();
-    FactWriter out = new FactWriter(new CauseFacts(kind, cause.agents(), Map.of(), cause.waits()));
+    CauseFacts bare = new CauseFacts(kind, cause.agents(), Map.of(), cause.waits());
+    FactWriter out = new FactWriter(cause.earlierPass().map(it -> withPass(bare, it)).orElse(bare));
     Optional<Guess> hint = cause.hint().filter(it -> it.kind() != Guess.Kind.IN_POOL);
     CauseFacts plain =
         out.of(cause.reason())
@@ -54,9 +57,7 @@ public final class StoredReasons {
             .with(Fact.STYLE, unless(Style.UNKNOWN, cause.style()))
             .with(Fact.TOGETHER, FactWriter.ifTrue(cause.together()))
             .with(Fact.FIRST, cause.firstPoint())
-            .with(Fact.PASSED, cause.oldTeam().map(OldTeam::passed))
-            .with(Fact.PASSED_POINT, cause.oldTeam().map(OldTeam::syncId))
-            .with(Fact.LACKED, cause.oldTeam().map(it -> it.lacked().joined()))
+            .with(Fact.CREATED, FactWriter.ifTrue(cause.createdByWaiter()))
             .with(Fact.GUESS, hint.map(it -> word(it.kind())))
             .with(Fact.ABOUT, hint.map(Guess::about).filter(it -> !it.isEmpty()))
             .with(Fact.FIGURE, hint.map(Guess::figure).filter(it -> it != 0))
@@ -96,7 +97,16 @@ public final class StoredReasons {
         facts.get(Fact.FAILURES).map(it -> MarkedText.read(it, Optional.empty())),
         in.constant(Fact.STYLE, Style.values()).orElse(Style.UNKNOWN),
         facts.get(Fact.TOGETHER).isPresent(),
-        in.oldTeam());
+        in.earlierPass(),
+        facts.get(Fact.CREATED).isPresent());
+  }
+
+  private static CauseFacts withPass(CauseFacts facts, EarlierPass pass) {
+    CauseFacts passed =
+        facts.with(Fact.PASSED, pass.passed()).with(Fact.PASSED_POINT, pass.syncId());
+    return pass instanceof WithOldTeam it
+        ? passed.with(Fact.LACKED, it.lacked().joined())
+        : passed.with(Fact.BEFORE_RESTART, ((BeforeRestart) pass).restarted().joined());
   }
 
   /** Returns the cause for the {@code abort} record of a wait whose job is canceled (JOB-5). */

@@ -41,6 +41,8 @@ public record Traits(CauseKind kind, Repairs repairs, Set<Trait> flags, Optional
     PASS_ALONE,
     /** Aborts the wait at a phase, so that every member does the phase again. */
     REPEAT_PHASE,
+    /** Aborts the wait of the agents that have missed a failure, so that their wait fails too. */
+    PASS_ON_FAILURE,
     ABORT_ONE_SPELLING,
     DOCTOR
   }

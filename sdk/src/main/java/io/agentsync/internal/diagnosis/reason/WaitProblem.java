@@ -4,6 +4,7 @@ import io.agentsync.internal.diagnosis.reason.Traits.Repairs;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.model.CauseKind;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 
@@ -76,6 +77,27 @@ public sealed interface WaitProblem extends Reason {
     public Traits traits() {
       return deadlock(
           this, Repairs.REPEAT_PHASE, Optional.of(Guess.Kind.MEETING_IN_PHASE.about(phase)));
+    }
+  }
+
+  /**
+   * An agent has ended a generation by arriving with the status FAILED, and has moved on. Agents
+   * that came later have not received that outcome (SP-3), and are waiting in the next generation.
+   *
+   * @param error the payload of that arrival
+   */
+  record MissedFailure(
+      Proof proof,
+      String syncId,
+      String reporter,
+      Optional<String> error,
+      Optional<Instant> at,
+      NameList missedBy)
+      implements Cycle {
+
+    @Override
+    public Traits traits() {
+      return deadlock(this, Repairs.PASS_ON_FAILURE, Optional.empty());
     }
   }
 

@@ -77,6 +77,7 @@ public record Work(
   List<?> key() {
     return List.of(
         sign.action(),
+        sign.actionIsOver(),
         activity,
         lastProcess,
         rejected,

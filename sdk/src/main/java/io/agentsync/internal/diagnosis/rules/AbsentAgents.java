@@ -13,6 +13,7 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
 import io.agentsync.internal.diagnosis.reason.Guess;
 import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RunningAgent;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle;
@@ -151,7 +152,7 @@ public final class AbsentAgents {
     }
     found =
         isAbout(agent, found)
-            ? withHint(agent, withOldTeam(agent, found))
+            ? withHint(agent, withNotes(agent, found))
             : found.with(agent.present()::updated);
     return GatherRules.labeled(agent, withOwnFailure(agent, found))
         .with(it -> it.togetherIf(at::isExecutedTogether));
@@ -168,13 +169,14 @@ public final class AbsentAgents {
         .orElse(found);
   }
 
-  private static Absence withOldTeam(MissingAgent agent, Absence found) {
-    if (!(found.reason() instanceof RunningAgent || found.reason() instanceof Left)) {
-      return found;
-    }
-    return EarlierWaitRules.passedWithOldTeam(agent)
-        .map(passed -> found.with(cause -> cause.with(passed)))
-        .orElse(found);
+  private static Absence withNotes(MissingAgent agent, Absence found) {
+    Absence noted =
+        EarlierPassRules.of(agent, found.reason())
+            .map(pass -> found.with(cause -> cause.with(pass)))
+            .orElse(found);
+    return UnknownAgentRules.wasCreatedByWaiter(agent, found.reason())
+        ? noted.with(RootCause::asCreatedByWaiter)
+        : noted;
   }
 
   private static Absence withHint(MissingAgent agent, Absence found) {

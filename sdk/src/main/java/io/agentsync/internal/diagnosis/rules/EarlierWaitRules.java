@@ -1,11 +1,9 @@
 package io.agentsync.internal.diagnosis.rules;
 
-import io.agentsync.internal.diagnosis.facts.TrackRecord.Pass;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Withdrew;
 import io.agentsync.internal.diagnosis.reason.NameList;
-import io.agentsync.internal.diagnosis.reason.OldTeam;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.NeverSeen;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.FailedCall;
@@ -15,7 +13,6 @@ import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncStatus;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -109,24 +106,6 @@ final class EarlierWaitRules {
                         .allMatch(id -> agent.other(id).past().lastSeen().isEmpty()))
         .filter(cause -> refused(agent).or(() -> cameEarlier(agent)).isEmpty())
         .map(Absence::error);
-  }
-
-  /**
-   * Applies if the agent has passed the latest completed generation, whose team lacked some of the
-   * waiting agents, and has not been restarted since.
-   */
-  static Optional<OldTeam> passedWithOldTeam(MissingAgent agent) {
-    Generation last = agent.at().past().usage().lastCompleted().orElse(null);
-    Pass pass = agent.lastPass().orElse(null);
-    if (last == null || pass == null || agent.at().isPhase()) {
-      return Optional.empty();
-    }
-    List<String> lacked =
-        agent.here().arrived().stream().filter(it -> !last.spec().required().contains(it)).toList();
-
-    return !lacked.isEmpty() && last.arrived().contains(agent.id())
-        ? Optional.of(new OldTeam(agent.here().syncId(), pass.completed(), NameList.of(lacked)))
-        : Optional.empty();
   }
 
   private static Absence endOfItsWait(MissingAgent agent, String syncId, Generation generation) {

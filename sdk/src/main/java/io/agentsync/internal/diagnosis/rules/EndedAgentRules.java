@@ -19,6 +19,7 @@ import io.agentsync.internal.diagnosis.text.OtherAgentsText;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.ReportedProgress;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
@@ -106,7 +107,20 @@ final class EndedAgentRules {
     }
     return info.liveness() == Liveness.DEAD
         ? new Died(error, sign, leftRunning(agent), ErrorClue.of(detail), false)
-        : new Failed(error, sign, ErrorClue.of(detail));
+        : new Failed(error, sign, ErrorClue.of(detail), arrivalSinceError(agent, detail));
+  }
+
+  /** An execution that has thrown cannot recover, although its cleanup may still arrive. */
+  private static Optional<String> arrivalSinceError(MissingAgent agent, ErrorDetail detail) {
+    if (detail.rootException().isPresent()) {
+      return Optional.empty();
+    }
+    return agent
+        .arrivalsAfter(ReportedProgress::lastReport)
+        .filter(seen -> seen.workerOf().isEmpty())
+        .findFirst()
+        .filter(seen -> !seen.reportsFailureOf(agent.id()))
+        .map(LastSeen::syncId);
   }
 
   /** Describes the processes that the agent's command left running when it failed. */
@@ -125,7 +139,7 @@ final class EndedAgentRules {
     Optional<String> session = registry.registration(agent.id()).flatMap(Registration::session);
     return new Died(
         registry.printed(agent.id(), Instant.MAX).errorLine(),
-        LastSign.of(info).withStall(LastStall.ofDeath(agent)),
+        agent.sign(info).withStall(LastStall.ofDeath(agent)),
         Optional.empty(),
         ErrorClue.NONE,
         session.filter(it -> registry.processOf(it).hasEndedItsSession()).isPresent());

@@ -307,8 +307,12 @@ public final class JournalCauses {
   static Reason reason(Arrive failed, Generation generation, Optional<String> syncId) {
     return new ArrivedFailed(
         generation.number(),
-        failed.payload().map(StoredPayload::parse).map(Object::toString),
+        errorOf(failed),
         LastSign.seen(Optional.of(failed.at().wall()), syncId));
+  }
+
+  static Optional<String> errorOf(Arrive failed) {
+    return failed.payload().map(StoredPayload::parse).map(Object::toString);
   }
 
   /** If all agents have withdrawn, there is no failed wait to explain. */

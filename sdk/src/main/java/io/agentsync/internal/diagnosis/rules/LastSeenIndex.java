@@ -10,6 +10,7 @@ import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncStatuses;
+import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.Moment;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
@@ -278,10 +279,31 @@ public final class LastSeenIndex {
           : saved.getOrDefault(agent, Optional.empty());
     }
 
+    /**
+     * Returns when the agent has arrived or delivered, even if it has withdrawn since. Empty for a
+     * worker that has only started, and for a lead that has left.
+     */
+    public Optional<Moment> arrivalOf(String agent) {
+      if (workerOf.isPresent()) {
+        return workerOf.get().hasResultOf(agent) ? Optional.of(moment) : Optional.empty();
+      } else if (!isWithdrawalOf(agent) || isSupersededFor(agent)) {
+        return Optional.of(moment);
+      }
+      return generation.orElseThrow() instanceof Barrier barrier
+          ? barrier.withdrawalOf(agent).map(Barrier.Withdrawal::arrived)
+          : Optional.empty();
+    }
+
     /** Returns whether it is an arrival at a barrier that has completed. */
     boolean hasPassed() {
       return workerOf.isEmpty()
           && generation.map(it -> it.completed() && it.asGather().isEmpty()).orElse(true);
+    }
+
+    boolean reportsFailureOf(String agent) {
+      return generation.stream()
+          .flatMap(it -> it.claims().stream())
+          .anyMatch(it -> it.agent().equals(agent) && it.status() == ArrivalStatus.FAILED);
     }
 
     boolean isAtPhase() {

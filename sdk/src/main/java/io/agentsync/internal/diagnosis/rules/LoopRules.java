@@ -11,12 +11,14 @@ import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.reason.Timing;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle.Proof;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.MissedFailure;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.RepeatedPhase;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
@@ -170,7 +172,8 @@ public record LoopRules(LastSeenIndex lastSeenIndex, Instant horizon) {
   }
 
   /**
-   * Applies to a deadlock that follows a restart, or would come back after any repair.
+   * Applies to a deadlock that follows a restart or a missed failure, or would come back after any
+   * repair.
    *
    * @param agents the agents that are waiting for each other
    * @param blocked the sync points that the deadlock blocks
@@ -183,6 +186,11 @@ public record LoopRules(LastSeenIndex lastSeenIndex, Instant horizon) {
             .toList();
     if (cycle.isEmpty() || cycle.stream().anyMatch(it -> it.gather().isPresent())) {
       return Optional.empty();
+    }
+    Optional<Reason> missed =
+        cycle.stream().flatMap(it -> missedFailure(agents, it, proof).stream()).findFirst();
+    if (missed.isPresent()) {
+      return missed;
     }
     boolean inRun = cycle.get(0).scope().run().isPresent();
     List<Facts> phases = cycle.stream().filter(Facts::isPhase).toList();
@@ -208,6 +216,44 @@ public record LoopRules(LastSeenIndex lastSeenIndex, Instant horizon) {
     return (inRun || passedByThem) && isLoop(cycle)
         ? Optional.of(new OutOfStep(proof, NameList.EMPTY, cycle.get(0).status().syncId(), false))
         : Optional.empty();
+  }
+
+  /** Applies if a missing agent's failure ended the previous generation before the others came. */
+  private Optional<Reason> missedFailure(Set<String> agents, Facts at, Proof proof) {
+    Generation before = at.past().previous().orElse(null);
+    if (before == null) {
+      return Optional.empty();
+    }
+    for (Arrive failed : JournalCauses.failedArrivals(before)) {
+      List<String> late =
+          at.status().arrived().stream()
+              .filter(it -> before.spec().required().contains(it) && !before.hasSeen(it))
+              .filter(it -> isInSameAttempt(it, failed, at))
+              .toList();
+      if (!late.isEmpty()
+          && agents.contains(failed.agent())
+          && at.status().missing().contains(failed.agent())) {
+        return Optional.of(
+            new MissedFailure(
+                proof,
+                at.status().syncId(),
+                failed.agent(),
+                JournalCauses.errorOf(failed),
+                Optional.of(failed.at().wall()),
+                NameList.of(late)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns whether a waiting agent has neither started nor met the failed agent since. */
+  private boolean isInSameAttempt(String waiter, Arrive failed, Facts at) {
+    Instant reported = failed.at().wall();
+    return Present.isFromTheStartOf(waiter, reported, at)
+        && lastSeenIndex
+            .upTo(failed.agent(), horizon)
+            .takeWhile(seen -> seen.at().isAfter(reported))
+            .noneMatch(seen -> seen.hasPassed() && seen.sessions().containsKey(waiter));
   }
 
   private boolean wasRestarted(String agent, List<Facts> cycle) {

@@ -4,21 +4,26 @@ import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
 import io.agentsync.internal.diagnosis.facts.Facts.SessionProcess;
 import io.agentsync.internal.diagnosis.facts.TrackRecord.Pass;
+import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.ReportedProgress;
 import io.agentsync.internal.syncpoint.FailedCall;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Moment;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncStatus;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -131,8 +136,31 @@ record MissingAgent(
         .orElse(Style.UNKNOWN);
   }
 
+  /** Returns what the registry shows of the agent. Its next arrival ends an action. */
+  LastSign sign(AgentInfo info) {
+    boolean over =
+        info.lastAction().isPresent()
+            && arrivalsAfter(ReportedProgress::lastAction).findAny().isPresent();
+    return over ? LastSign.of(info).afterAnArrival() : LastSign.of(info);
+  }
+
+  /** Returns where the agent has arrived after one of its reports, the latest place first. */
+  Stream<LastSeen> arrivalsAfter(Function<ReportedProgress, Moment> report) {
+    Moment reported =
+        at.registry().registration(id).map(Registration::reported).map(report).orElse(null);
+    if (reported == null) {
+      return Stream.empty();
+    }
+    // A report and an arrival may share a millisecond, so only the monotonic clock orders them.
+    return lastSeenIndex
+        .upTo(id, horizon)
+        .takeWhile(seen -> !seen.at().isBefore(reported.wall()))
+        .filter(
+            seen -> !seen.arrivalOf(id).map(reported::elapsedUntil).orElse(Duration.ZERO).isZero());
+  }
+
   boolean isAtWork() {
-    return registered().filter(AgentInfo::active).isPresent();
+    return at.isAtWork(id);
   }
 
   Optional<LastSeen> lastSeen() {

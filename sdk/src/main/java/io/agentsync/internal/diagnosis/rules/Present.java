@@ -160,6 +160,49 @@ public final class Present {
         || (!hasStartedSince(pass.at()) && isRecent(pass.completed(), agent.waitBegan()));
   }
 
+  /**
+   * Returns whether the agent has passed a barrier exactly once in its present start. Without a
+   * registration, its session stands for that start.
+   */
+  boolean isItsOnlyPass(Pass pass) {
+    if (agent.registered().isPresent()) {
+      return wasRunningAt(pass.at()) && hasStartedSince(pass.earlier());
+    }
+    return !pass.looping()
+        && agent.at().past().usage().since() == 1
+        && processOf(pass).state() == LastProcess.RUNNING;
+  }
+
+  /**
+   * Returns whether a waiting agent has been restarted since it passed a barrier. A script has a
+   * process for each call, so only its registration can show that.
+   */
+  boolean wasRestartedAfter(Pass pass) {
+    if (agent.registered().isPresent()) {
+      return hasStartedSince(pass.completed()) && !agent.past().isNewSince(pass.at());
+    }
+    LastSeen here = agent.past().seenHere().orElse(null);
+    if (here == null || !here.caller().isThread()) {
+      return false;
+    }
+    SessionProcess before = processOf(pass);
+    SessionProcess now = agent.processAt(here);
+    return (before.hasEndedItsSession() || before.state() == LastProcess.KILLED)
+        && now.label().isPresent()
+        && !now.label().equals(before.label());
+  }
+
+  private SessionProcess processOf(Pass pass) {
+    return pass.session().map(agent.at().registry()::processOf).orElse(SessionProcess.UNKNOWN);
+  }
+
+  /** Returns whether a record is from the present start of a waiting agent. */
+  static boolean isFromTheStartOf(String waiter, Instant record, Facts at) {
+    return at.agent(waiter).isPresent()
+        ? !hasStartedSince(record, waiter, at)
+        : isRecent(record, at.status().startedAt().orElse(at.now()));
+  }
+
   /** Returns whether the agent has been neither restarted nor accepted since a refusal. */
   boolean includes(Mismatch refusal) {
     Instant refused = refusal.at().wall();

@@ -31,7 +31,7 @@ final class RunningAgentRules {
     return agent
         .registered()
         .filter(agent.at().registry()::isStopped)
-        .map(info -> agent.error(StoredReasons.suspended(LastSign.of(info))));
+        .map(info -> agent.error(StoredReasons.suspended(agent.sign(info))));
   }
 
   /** Applies if the agent's {@code exec} has ended, and its command cannot be seen. */
@@ -39,7 +39,7 @@ final class RunningAgentRules {
     return agent
         .registered()
         .filter(agent.at().registry()::hasLostItsExec)
-        .map(info -> agent.warning(new ExecEnded(LastSign.of(info))));
+        .map(info -> agent.warning(new ExecEnded(agent.sign(info))));
   }
 
   /** Applies if the agent has asked a person for a permission or an answer. */
@@ -118,7 +118,7 @@ final class RunningAgentRules {
 
   private static Work work(MissingAgent agent) {
     AgentInfo info = agent.registered().orElseThrow();
-    LastSign sign = LastSign.of(info).withStart(info.registeredAt());
+    LastSign sign = agent.sign(info).withStart(info.registeredAt());
     return ProgressRules.of(agent).map(it -> it.work(sign)).orElse(Work.of(sign, Activity.UNKNOWN));
   }
 }

@@ -8,6 +8,7 @@ import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.RunningAgent;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.DuplicateAgent;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltAgent;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltSyncPoint;
@@ -242,6 +243,19 @@ public final class UnknownAgentRules {
                 agent
                     .warning(new DuplicateAgent(copies.getKey(), NameList.of(copies.getValue())))
                     .with(it -> it.hinting(Guess.Kind.WRONG_NAME.about(""))));
+  }
+
+  /** Applies if the waiting process has created the agent, and no record shows it running. */
+  static boolean wasCreatedByWaiter(MissingAgent agent, Reason own) {
+    LastProcess last = own.work().lastProcess();
+    boolean unseen =
+        own instanceof NeverSeen
+            || (own instanceof RunningAgent
+                && agent.registered().isEmpty()
+                && (agent.past().lastSeen().isEmpty()
+                    || last == LastProcess.ENDED
+                    || last == LastProcess.KILLED));
+    return unseen && agent.at().registry().wasCreatedByWaiter(agent.at().scope(), agent.id());
   }
 
   /** Applies if no other rule does. */

@@ -4,9 +4,9 @@ import io.agentsync.internal.diagnosis.reason.AfterRestart;
 import io.agentsync.internal.diagnosis.reason.EarlierWait;
 import io.agentsync.internal.diagnosis.reason.EndedAgent;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
 import io.agentsync.internal.diagnosis.reason.Guess;
 import io.agentsync.internal.diagnosis.reason.NameList;
-import io.agentsync.internal.diagnosis.reason.OldTeam;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RootCause.ForeignWaits;
@@ -14,6 +14,7 @@ import io.agentsync.internal.diagnosis.reason.RunningAgent;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
 import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.NeverSeen;
 import io.agentsync.internal.diagnosis.reason.WaitProblem;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
@@ -94,7 +95,10 @@ public record CauseText(
   private Wording wording() {
     Wording alone = wording(cause.reason());
     Wording usual = cause.together() ? new ProgramAdvice(this).withoutRestart(alone) : alone;
-    usual = usual.and(cause.oldTeam().map(this::passed).orElse(Text.EMPTY));
+    usual = usual.and(creation());
+    if (cause.earlierPass().isPresent()) {
+      usual = new EarlierPassText(this, usual).with(cause.earlierPass().get());
+    }
     Text failures = cause.failures().map(it -> Text.of("; ", it)).orElse(Text.EMPTY);
     Guess guess = cause.guess().orElse(null);
     if (guess == null) {
@@ -106,10 +110,15 @@ public record CauseText(
         : new GuessText(this, usual).with(guess).and(failures);
   }
 
-  private Text passed(OldTeam team) {
-    return Text.format(
-        "; %s already passed %s%s, with a team that lacks %s",
-        agents(), team.syncId(), when(Optional.of(team.passed())), some(team.lacked()));
+  /** For an agent that has never been seen, the message says this. */
+  private Text creation() {
+    return cause.createdByWaiter() && !(cause.reason() instanceof NeverSeen)
+        ? Text.of("; ", agents(), " ", wereCreatedByWaiter())
+        : Text.EMPTY;
+  }
+
+  String wereCreatedByWaiter() {
+    return were() + " created in the same process as a waiting agent";
   }
 
   private Wording wording(Reason reason) {
@@ -152,6 +161,22 @@ public record CauseText(
 
   /** Returns the next step as a sentence, or without a text if only a command can help. */
   public Advice advice() {
+    Advice next = nextStep();
+    if (!(cause.reason() instanceof Failed failed)
+        || failed.arrivedSince().isEmpty()
+        || spent()
+        || cause.agents().isEmpty()) {
+      return next;
+    }
+    Text clear =
+        one()
+            ? Text.format("If %s has recovered, clear its status:", agents())
+            : Text.format("If they have recovered, clear each status, as for %s:", first());
+    return new Advice(clear, new Action.ClearError(scope, cause.agents().iterator().next()))
+        .after(next.text());
+  }
+
+  private Advice nextStep() {
     Advice advice = wording().advice();
     Text step = advice.text();
     if (spent() && severity == Severity.ERROR) {
@@ -413,7 +438,8 @@ public record CauseText(
 
   Text lastAction() {
     return Text.of(
-        say("; last action: %s", cause.reason().sign().action()),
+        say("; last action: %s", cause.reason().sign().currentAction()),
+        earlierAction(),
         cause
             .reason()
             .sign()
@@ -423,6 +449,14 @@ public record CauseText(
                     Text.of(
                         LAST_SAMPLE, Text.quote(CauseFacts.description(it, CauseFacts.FACT_BYTES))))
             .orElse(Text.EMPTY));
+  }
+
+  /** Quotes an action that the agent is no longer doing. */
+  Text earlierAction() {
+    Text action = say("\"%s\"", cause.reason().sign().earlierAction());
+    return action.isEmpty()
+        ? action
+        : Text.format("; %s last reported %s before its previous arrival", first(), action);
   }
 
   boolean one() {

@@ -42,6 +42,8 @@ public record EndedAgentText(CauseText text) {
   Wording of(EndedAgent reason) {
     if (reason instanceof Death it) {
       return died(it);
+    } else if (reason instanceof Failed it && it.arrivedSince().isPresent()) {
+      return mayHaveRecovered(it);
     } else if (reason instanceof CrashLoop it) {
       return crashLoop(it);
     } else if (reason instanceof ReportedError it && isFromAWait(it)) {
@@ -98,6 +100,21 @@ public record EndedAgentText(CauseText text) {
 
   private Text fixTheWait() {
     return Text.of(FIX_THE_WAIT, " and restart ", text.toRestart("each agent that has ended"));
+  }
+
+  /** An arrival does not clear the status, and does not prove that the error is gone. */
+  private Wording mayHaveRecovered(Failed reason) {
+    Text advice =
+        Text.format(
+            "Unless %s %s recovered, fix the error and restart %s",
+            text.agents(), text.have(), text.toRestart(text.them()));
+    return failed(reason, "failed", advice)
+        .and(
+            Text.of(
+                "; ",
+                text.first(),
+                text.over() ? " had" : " has",
+                text.say(" arrived at %s since then", reason.arrivedSince())));
   }
 
   private Wording ownError(Failed reason) {

@@ -123,6 +123,9 @@ record ProgramAdvice(CauseText text) {
         || reason instanceof ResultTooLarge
         || (reason instanceof Failed it && new EndedAgentText(text).isRateLimited(it))) {
       return Optional.empty();
+    } else if (reason instanceof Failed it && it.arrivedSince().isPresent()) {
+      return step(
+          "Unless %s %s recovered, fix the error and stop the process", text.agents(), text.have());
     } else if (reason instanceof PassedOn || reason.clue().gaveUp()) {
       return step(EndedAgentText.FIX_THE_WAIT);
     } else if (reason instanceof Failed

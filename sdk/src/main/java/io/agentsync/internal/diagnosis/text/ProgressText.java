@@ -112,12 +112,13 @@ record ProgressText(CauseText text, Work work) {
         work.error()
             .map(
                 it -> Text.of("; last error on standard error: ", Text.quote(CauseFacts.error(it))))
-            .orElse(Text.EMPTY));
+            .orElse(Text.EMPTY),
+        text.earlierAction());
   }
 
   private String step() {
     Instant began = work.stepBegan().orElse(null);
-    if (began == null) {
+    if (began == null || (work.sign().actionIsOver() && work.expected().isEmpty())) {
       return "";
     }
     String taken =

@@ -4,6 +4,7 @@ import io.agentsync.internal.deadlock.WaitAnalysis.WaitRoot;
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.reason.AfterRestart;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.DiedWaiting;
 import io.agentsync.internal.diagnosis.reason.Reason;
@@ -13,6 +14,7 @@ import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltAgent;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltSyncPoint;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.SpellingOfWaiter;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.MissedFailure;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.RepeatedPhase;
 import io.agentsync.model.SyncStatus;
@@ -182,11 +184,7 @@ public final class Remedies {
           List.of(
               new Advice(
                   "Find out which other program is writing to the store:", new Action.Doctor()));
-      case CONTINUE_WITHOUT ->
-          unlessOverdue(
-              cause,
-              where,
-              () -> isOnlySlow(cause, where) ? extendOrContinue(where) : without(where));
+      case CONTINUE_WITHOUT -> unlessOverdue(cause, where, () -> continueWithout(cause, where));
       case MORE_TIME ->
           unlessOverdue(
               cause, where, () -> isProgressing(cause) ? extendOrContinue(where) : without(where));
@@ -202,8 +200,33 @@ public final class Remedies {
                       where,
                       List.of(points.apply(((OutOfStep) cause.cause().reason()).syncId()))));
       case REPEAT_PHASE -> List.of(repeatPhase(((RepeatedPhase) cause.cause().reason()).phase()));
+      case PASS_ON_FAILURE -> {
+        String syncId = ((MissedFailure) cause.cause().reason()).syncId();
+        yield overdue(syncId) ? List.of() : List.of(passOnFailure("To", syncId));
+      }
       case ABORT_ONE_SPELLING -> unlessOverdue(cause, where, () -> abortOneSpelling(cause, where));
     };
+  }
+
+  /** An agent that is still running after it has reported a failure may be about to retry. */
+  private List<Advice> continueWithout(CauseText cause, WaitRoot where) {
+    if (cause.cause().reason() instanceof ArrivedFailed failed) {
+      String syncId = failed.sign().point().orElse("");
+      if (where.syncIds().contains(syncId)
+          && where.agents().stream().anyMatch(points.apply(syncId)::isAtWork)) {
+        return List.of(passOnFailure("Or, to", syncId));
+      }
+    }
+    return isOnlySlow(cause, where) ? extendOrContinue(where) : without(where);
+  }
+
+  private Advice passOnFailure(String to, String syncId) {
+    Facts point = points.apply(syncId);
+    return new Advice(
+        Text.format(
+            "%s pass the failure on to %s, abort the wait at %s:",
+            to, Text.agents(point.status().arrived()), syncId),
+        new Action.Abort(target(point)));
   }
 
   /** After the deadline, any repair but an extension would find the generation timed out. */

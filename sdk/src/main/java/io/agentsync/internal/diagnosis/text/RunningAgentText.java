@@ -167,7 +167,10 @@ record RunningAgentText(CauseText text) {
         text.headline((text.over() ? "" : text.have() + " ") + "repeatedly failed to arrive"),
         Text.format(
             "%s was missing from %s failed generations in a row; %s%s",
-            text.first(), reason.generations(), progress().evidence(), text.lastAction()),
+            text.first(),
+            reason.generations(),
+            progress().evidence(),
+            text.say("; last action: %s", reason.sign().currentAction())),
         reason.work().activity() != Activity.UNKNOWN
             ? progress()
                 .advice(
@@ -226,6 +229,6 @@ record RunningAgentText(CauseText text) {
   }
 
   private Text action(Reason reason) {
-    return text.say(" (%s)", reason.sign().action());
+    return text.say(" (%s)", reason.sign().currentAction());
   }
 }

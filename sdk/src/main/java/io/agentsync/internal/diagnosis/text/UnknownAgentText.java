@@ -56,15 +56,38 @@ record UnknownAgentText(CauseText text) {
   }
 
   private Wording neverSeen(NeverSeen reason) {
+    if (text.cause().createdByWaiter()) {
+      return createdByWaiter(reason);
+    }
     // An agent may work for a long time before it first uses a sync point, or use another store.
     String here = "in this " + (text.scope().run().isPresent() ? text.scope().noun() : "store");
     String open = " not been seen " + (text.severity() == Severity.INFO ? "yet" : here);
     return new Wording(
         text.headline(text.over() ? text.were() + " never seen " + here : text.have() + open),
-        Text.of(
-            "agents are not seen until they register or " + text.kind().arrive(),
-            strangers(reason)),
+        howAgentsAreSeen(reason),
         start());
+  }
+
+  /** The process may create all agents, and run only some of them. */
+  private Wording createdByWaiter(NeverSeen reason) {
+    String missing =
+        text.over() && !text.givenUp()
+            ? "did not " + text.kind().arrive()
+            : "%s not %s".formatted(text.givenUp() ? "had" : text.have(), text.kind().arrived());
+    return new Wording(
+        text.headline(text.wereCreatedByWaiter() + ", but " + missing),
+        howAgentsAreSeen(reason),
+        Text.format(
+            "If %s %s in that process, check whether %s started, and look for a hang in a thread dump. Otherwise, start %s with this store",
+            text.agents(),
+            text.agree("runs", "run"),
+            text.agree("it was", "they were"),
+            text.them()));
+  }
+
+  private Text howAgentsAreSeen(NeverSeen reason) {
+    return Text.of(
+        "agents are not seen until they register or " + text.kind().arrive(), strangers(reason));
   }
 
   private Wording notStartedAgain(NotStartedAgain reason) {

@@ -8,6 +8,7 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle.Proof;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Damaged;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Incomplete;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.MissedFailure;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Paused;
@@ -38,6 +39,8 @@ record WaitProblemText(CauseText text) {
       return outOfStep(it);
     } else if (reason instanceof RepeatedPhase it) {
       return repeatedPhase(it);
+    } else if (reason instanceof MissedFailure it) {
+      return missedFailure(it);
     } else if (reason instanceof Aborted it) {
       return aborted(it);
     } else if (reason instanceof Canceled it) {
@@ -94,6 +97,19 @@ record WaitProblemText(CauseText text) {
             ? "If a restart has led to this, abort the wait at %s, so that every member does that phase again, and restart the whole team"
                 .formatted(reason.phase())
             : "");
+  }
+
+  private Wording missedFailure(MissedFailure reason) {
+    Text reporter = Text.agent(reason.reporter());
+    Text late = text.some(reason.missedBy());
+    return new Wording(
+        Text.format(
+            "%s reported status FAILED at %s%s, which %s missed",
+            reporter, reason.syncId(), text.say(" (%s)", reason.error()), late),
+        Text.format(
+            "%s arrived only after that report had ended the generation%s; %s",
+            late, text.when(reason.at()), waitingForEachOther(reason)),
+        text.over() ? Text.format("Fix the error in %s", reporter) : Text.EMPTY);
   }
 
   private Text waitingForEachOther(Cycle reason) {

@@ -10,8 +10,8 @@ import io.agentsync.internal.judge.Program;
 import io.agentsync.internal.judge.ProgramText;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.RegistrationPeriod;
-import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
@@ -231,7 +231,7 @@ record JobSummarizer(
   }
 
   private Note ofFailure(JobAgent agent) {
-    Text words = Text.of("died", inParentheses(agent.latest().last().action()));
+    Text words = Text.of("died", lastAction(agent));
     String error = "";
     if (agent.ending() instanceof Ending.Failed failed) {
       error = failed.error().orElse("");
@@ -248,6 +248,18 @@ record JobSummarizer(
             Text.of(Text.agent(agent.name()), " ", words),
             Set.of(agent.name()));
     return new Note(Optional.empty(), true, why.withError(error));
+  }
+
+  /** An action from before the end of one of the agent's waits need not be what it was doing. */
+  private Text lastAction(JobAgent agent) {
+    Registration last = agent.latest().last();
+    boolean waitedSince =
+        waits()
+            .map(WaitStatus::status)
+            .filter(it -> it.arrived().contains(agent.name()))
+            .anyMatch(
+                it -> it.endedAt().orElse(Instant.MAX).isAfter(last.reported().actionSince()));
+    return inParentheses(last.action().map(it -> waitedSince ? "last reported: " + it : it));
   }
 
   private static Text inParentheses(Optional<String> text) {
@@ -281,16 +293,16 @@ record JobSummarizer(
   }
 
   private Optional<Note> workingAgents() {
-    List<AgentInfo> working =
-        job.verdict().working().stream().flatMap(it -> it.info().stream()).toList();
+    List<JobAgent> working =
+        job.verdict().working().stream().filter(it -> it.info().isPresent()).toList();
     if (working.isEmpty()) {
       return Optional.empty();
     }
-    List<String> names = working.stream().map(AgentInfo::agentId).toList();
+    List<String> names = working.stream().map(JobAgent::name).toList();
     Text doing =
         working.size() > 1
             ? Text.of(" are running")
-            : Text.of(" is running", inParentheses(working.get(0).lastAction()));
+            : Text.of(" is running", lastAction(working.get(0)));
     return Optional.of(
         note(
             Severity.INFO,

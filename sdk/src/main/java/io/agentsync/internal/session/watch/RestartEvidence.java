@@ -16,6 +16,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.model.Moment;
+import io.agentsync.model.text.Scope;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -83,7 +84,7 @@ final class RestartEvidence implements RestartFacts {
 
   @Override
   public boolean hasObjectFor(String agent) {
-    return AgentObjects.contains(location, agent);
+    return AgentObjects.contains(location, Scope.NONE, agent);
   }
 
   @Override

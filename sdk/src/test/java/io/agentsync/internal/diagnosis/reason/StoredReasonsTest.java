@@ -49,6 +49,7 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle.Proof;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Damaged;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Incomplete;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.MissedFailure;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.OutOfStep;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Paused;
@@ -90,6 +91,7 @@ class StoredReasonsTest {
           LATER,
           Optional.empty(),
           Optional.of("indexing"),
+          false,
           Optional.empty());
   private static final LastSign AT_P = LastSign.seen(THEN, Optional.of("p"));
   private static final Work WORK =
@@ -121,6 +123,7 @@ class StoredReasonsTest {
         new CrashLoop(2, exited, LATER),
         new Failed(
             TEXT, SIGN, new ErrorClue(Optional.of("A.parse(A.java:7)"), ErrorClue.Stderr.NONE)),
+        new Failed(TEXT, SIGN, ErrorClue.NONE, Optional.of("p")),
         new PassedOn(TEXT, AT_P),
         new ArrivedFailed(2, TEXT, AT_P),
         new ResultTooLarge(Limit.JOURNAL, ResultLimits.JOURNAL_FULL.message()),
@@ -139,6 +142,7 @@ class StoredReasonsTest {
         new Busy(Timing.IN_TIME, WORK),
         new Busy(Timing.NEAR, WORK),
         new Busy(Timing.PASSED, Work.of(LastSign.NONE, Activity.UNKNOWN)),
+        new Busy(Timing.IN_TIME, WORK.withSign(SIGN.afterAnArrival())),
         new Unexamined("p"),
         new Stuck(Alarm.OVERDUE_STEP, WORK),
         new NoHeartbeat(WORK),
@@ -179,6 +183,7 @@ class StoredReasonsTest {
         new OutOfStep(Proof.ALL_BLOCKED, TEAM, "p", false),
         new OutOfStep(Proof.ALL_BLOCKED, TEAM, "p", true),
         new RepeatedPhase(Proof.ALL_BLOCKED, "p"),
+        new MissedFailure(Proof.ALL_BLOCKED, "p", "c", TEXT, THEN, TEAM),
         new OutOfStep(Proof.NONE, NameList.EMPTY, "p", false),
         new CatchingUp(Timing.PASSED, 40, WORK),
         new Aborted(Optional.of("ops"), TEXT),
@@ -222,6 +227,8 @@ class StoredReasonsTest {
             .withFailures(TEXT.map(Text::quote))
             .with(Style.SCRIPT)
             .togetherIf("a"::equals)
+            .asCreatedByWaiter()
+            .with(new EarlierPass.BeforeRestart("p", THEN.orElseThrow(), TEAM))
             .withOthers(TEXT.map(Text::quote));
 
     assertThat(stored(cause)).isEqualTo(cause);

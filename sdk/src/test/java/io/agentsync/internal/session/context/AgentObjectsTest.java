@@ -2,6 +2,7 @@ package io.agentsync.internal.session.context;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.model.text.Scope;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -12,31 +13,31 @@ class AgentObjectsTest {
 
   @Test
   void aNameIsKnownOnlyInItsStore() {
-    AgentObjects.add(store, "a");
+    AgentObjects.add(store, Scope.NONE, "a");
 
-    assertThat(AgentObjects.contains(store, "a")).isTrue();
-    assertThat(AgentObjects.contains(store + "/other", "a")).isFalse();
+    assertThat(AgentObjects.contains(store, Scope.NONE, "a")).isTrue();
+    assertThat(AgentObjects.contains(store + "/other", Scope.NONE, "a")).isFalse();
   }
 
   @Test
   void aNameIsForgottenAfterTenThousandNewerOnes() {
-    AgentObjects.add(store, "a");
+    AgentObjects.add(store, Scope.NONE, "a");
     addOthers(0, 10_000);
 
-    assertThat(AgentObjects.contains(store, "a")).isFalse();
+    assertThat(AgentObjects.contains(store, Scope.NONE, "a")).isFalse();
   }
 
   @Test
   void anotherObjectMakesItsNameNewAgain() {
-    AgentObjects.add(store, "a");
+    AgentObjects.add(store, Scope.NONE, "a");
     addOthers(0, 6_000);
-    AgentObjects.add(store, "a");
+    AgentObjects.add(store, Scope.NONE, "a");
     addOthers(6_000, 12_000);
 
-    assertThat(AgentObjects.contains(store, "a")).isTrue();
+    assertThat(AgentObjects.contains(store, Scope.NONE, "a")).isTrue();
   }
 
   private void addOthers(int from, int to) {
-    IntStream.range(from, to).forEach(it -> AgentObjects.add(store, "agent" + it));
+    IntStream.range(from, to).forEach(it -> AgentObjects.add(store, Scope.NONE, "agent" + it));
   }
 }
