@@ -54,13 +54,24 @@ class PipelineService extends SynchronizedAgent {
     }
   }
 
-  /** Each member looks at another moment, so only the complete team is the same for all. */
+  /**
+   * Each member looks at another moment, so only the complete team is the same for all. The search
+   * has no timeout, because members that give up and restart could miss each other.
+   */
   private Set<String> findTeam() throws InterruptedException {
-    reportDoing("waiting for " + teamSize + " agents with the capability pipeline");
+    String reported = "";
     while (true) {
       List<String> found = sync.registry().getAgentsWithSyncCapability("pipeline");
+      String report =
+          "found %d of %d agents: %s".formatted(found.size(), teamSize, String.join(", ", found));
       if (found.size() == teamSize) {
+        reportDoing(report); // This ends the announced minute.
         return Set.copyOf(found);
+      }
+      // Each report starts the minute again, so repeating one would keep the health check silent.
+      if (!report.equals(reported)) {
+        reportDoing(report, Duration.ofMinutes(1));
+        reported = report;
       }
       Thread.sleep(200);
     }

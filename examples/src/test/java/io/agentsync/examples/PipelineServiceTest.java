@@ -2,15 +2,20 @@ package io.agentsync.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.AgentSynchronizer;
 import io.agentsync.examples.Programs.Program;
+import io.agentsync.model.AgentActivity;
+import io.agentsync.model.AgentActivity.Step;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -64,6 +69,33 @@ class PipelineServiceTest {
       awaitRound(reached + 1);
       assertThat(rounds(successor).get(0)).isBetween(reached, reached + 1);
     }
+  }
+
+  @Test
+  void aMemberWithoutItsTeamAnnouncesTheSearchOnce() throws Exception {
+    awaitRound(1);
+    for (Program service : team.values()) {
+      service.kill();
+    }
+    start("ann");
+    start("bob");
+
+    try (AgentSynchronizer sync = AgentSynchronizer.open(programs.store())) {
+      Step search = awaitStepOfAnn(sync, "found 2 of 4 agents: ann, bob");
+      Thread.sleep(1000); // The search polls five times a second.
+
+      assertThat(search.expected()).contains(Duration.ofMinutes(1));
+      assertThat(stepOfAnn(sync)).contains(search);
+    }
+  }
+
+  private static Step awaitStepOfAnn(AgentSynchronizer sync, String action) {
+    Programs.awaitThat(action, () -> stepOfAnn(sync).map(Step::action).equals(Optional.of(action)));
+    return stepOfAnn(sync).orElseThrow();
+  }
+
+  private static Optional<Step> stepOfAnn(AgentSynchronizer sync) {
+    return sync.registry().activity("ann").flatMap(AgentActivity::step);
   }
 
   private Program start(String name) throws IOException {
