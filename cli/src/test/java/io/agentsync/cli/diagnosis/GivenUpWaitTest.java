@@ -96,6 +96,12 @@ class GivenUpWaitTest {
   }
 
   @Test
+  void sp06_theListShowsNobodyAsAwaited() {
+    knowing(STEP, waitAt("p", "ann", PAIR)).cancel(false);
+    assertThat(run("list").out()).containsPattern("ABORTED +p +1 gave up +- ");
+  }
+
+  @Test
   void sp06_theReleasedFieldsKeepTheirValues() {
     knowing(STEP, waitAt("p", "ann", PAIR)).cancel(false);
     JsonNode point = run("diagnose p -o json").json().get("syncPoint");

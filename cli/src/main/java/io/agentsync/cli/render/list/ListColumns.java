@@ -95,10 +95,7 @@ public record ListColumns(
     if (crashed != null) {
       return Table.names(crashed.members());
     }
-    return point
-        .ownDesertion()
-        .map(it -> Table.names(it.neverArrived()))
-        .orElseGet(() -> waits.cell(point, style.names()));
+    return point.ownDesertion().isPresent() ? Table.cell("-") : waits.cell(point, style.names());
   }
 
   private static Table.Cell generation(WaitStatus point) {
