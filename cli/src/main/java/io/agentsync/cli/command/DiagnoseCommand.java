@@ -18,6 +18,7 @@ import io.agentsync.cli.render.diagnose.DiagnosesReport;
 import io.agentsync.cli.render.diagnose.DiagnosisReport;
 import io.agentsync.cli.render.diagnose.UnreadableReport;
 import io.agentsync.cli.render.list.SyncPointOrder;
+import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.SyncStatus;
@@ -127,7 +128,10 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
               obstacle,
               obstacle.isEmpty()
                   ? Optional.empty()
-                  : Optional.of(synchronizer.admin().verdictOn(diagnosis, obstacle.get())));
+                  : Optional.of(synchronizer.admin().verdictOn(diagnosis, obstacle.get())),
+              call.forPeople() && mayLackMembers(diagnosis)
+                  ? synchronizer.admin().reports().surveyWithAgents().standstill().teams()
+                  : List.of());
       call.answers().print(report);
       report.unwritable().ifPresent(this::printUnwritable);
       if (earlier && wanted.generation() != latest.generation()) {
@@ -154,6 +158,17 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
       call.answers().print(new UnreadableReport(synchronizer.location(), syncId, e.problems()));
       return ExitCode.STORE;
     }
+  }
+
+  /** Only a survey of the store finds a quiet team, so spare a complete team that cost. */
+  private static boolean mayLackMembers(WaitDiagnosis found) {
+    return found
+            .point()
+            .team()
+            .filter(it -> it.running() && it.waitingSince().isEmpty())
+            .isPresent()
+        && found.participants().stream()
+            .anyMatch(it -> it.liveness().orElse(Liveness.DEAD) == Liveness.DEAD);
   }
 
   private static WaitDiagnosis generation(

@@ -107,7 +107,8 @@ final class ListCommand extends Subcommand<ExitCode> {
               unfiltered && !call.scope().isJob() && !call.verbose(),
               survey.standstill().cleanedUp().stream()
                   .filter(it -> agent.isEmpty() || it.members().contains(agent.get()))
-                  .toList());
+                  .toList(),
+              survey.standstill().teams());
       call.answers().print(list);
       if (shown.size() < matching.size()) {
         call.messages()

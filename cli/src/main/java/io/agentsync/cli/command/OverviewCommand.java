@@ -61,7 +61,8 @@ final class OverviewCommand extends Subcommand<ExitCode> {
               true,
               points,
               !call.scope().isJob() && !call.verbose(),
-              survey.standstill().cleanedUp());
+              survey.standstill().cleanedUp(),
+              survey.standstill().teams());
       ProgressMark progress =
           new ProgressReader(reports, call.now()).ofCauses(survey.explanations());
       StatsReport stats =

@@ -8,8 +8,10 @@ import io.agentsync.cli.render.Report;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Health;
+import io.agentsync.model.report.ScopedName;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -43,8 +45,9 @@ public record LineLoop(
         Optional<PollResult> result = polling.next(left);
         if (result.isPresent()) {
           String before = state.health().orElse(Health.HEALTHY).summary();
+          Set<ScopedName> down = state.downMembers();
           state = state.take(result.get());
-          if (forPeople && polls == 0) {
+          if (forPeople && (polls == 0 || !down.containsAll(state.downMembers()))) {
             MonitorNotice.teams(state, result.get().at()).forEach(out);
           }
           (forPeople ? state.shownChanges() : state.changes()).forEach(out);

@@ -78,7 +78,7 @@ record HeaderView(
 
   /** Gives the teams up to a sixth of the screen. */
   private List<String> teams() {
-    TeamLines teams = new TeamLines(state.points(), state.cleanedUpTeams(), state.causes(), now);
+    TeamLines teams = state.teamLines(now);
     int room = size.rows() / ROWS_PER_TEAM_LINE;
     List<String> lines = teams.lines(Math.max(1, room / 2), style.within(size.columns()));
     return lines.stream().limit(room).map(it -> TextWrapper.of(it, size.columns()).get(0)).toList();

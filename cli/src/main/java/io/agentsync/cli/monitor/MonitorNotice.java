@@ -1,7 +1,6 @@
 package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.render.Report;
-import io.agentsync.cli.render.TeamLines;
 import io.agentsync.cli.render.list.StateCounts;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.PlainLine;
@@ -31,10 +30,9 @@ public record MonitorNotice(Instant at, String event, String message, JsonFields
   /** Returns the lines that tell people where each team is. */
   public static List<MonitorNotice> teams(MonitorState state, Instant at) {
     TextStyle whole = new TextStyle(false, true, OptionalInt.empty());
-    return new TeamLines(state.points(), state.cleanedUpTeams(), state.causes(), at)
-        .lines(whole).stream()
-            .map(line -> new MonitorNotice(at, "team", line, new JsonFields()))
-            .toList();
+    return state.teamLines(at).lines(whole).stream()
+        .map(line -> new MonitorNotice(at, "team", line, new JsonFields()))
+        .toList();
   }
 
   /** Returns the line that tells people that the verdict has changed. */

@@ -1,17 +1,22 @@
 package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.render.ProgressMark;
+import io.agentsync.cli.render.TeamLines;
 import io.agentsync.model.Problem;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.Health;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Standstill.QuietTeam;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Everything that the monitor knows about a store.
@@ -81,6 +86,21 @@ public record MonitorState(
   /** Returns all sync points of the newest snapshot. */
   public List<WaitStatus> points() {
     return seen.map(snapshot -> snapshot.survey().points()).orElse(List.of());
+  }
+
+  TeamLines teamLines(Instant now) {
+    return new TeamLines(points(), cleanedUpTeams(), quietTeams(), causes(), now);
+  }
+
+  /** Returns the members that the quiet teams lack. */
+  public Set<ScopedName> downMembers() {
+    return quietTeams().stream()
+        .flatMap(it -> it.down().stream().map(id -> new ScopedName(id, it.team().scope())))
+        .collect(Collectors.toSet());
+  }
+
+  private List<QuietTeam> quietTeams() {
+    return seen.map(snapshot -> snapshot.survey().standstill().teams()).orElse(List.of());
   }
 
   List<Team> cleanedUpTeams() {

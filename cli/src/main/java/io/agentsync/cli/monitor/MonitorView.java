@@ -257,7 +257,8 @@ public final class MonitorView {
               state.progress(),
               false,
               Optional.empty(),
-              Optional.empty());
+              Optional.empty(),
+              List.of());
       return DiagnosisText.lines(report, style.within(size.columns())).stream()
           .flatMap(line -> TextWrapper.of(line, size.columns()).stream())
           .toList();

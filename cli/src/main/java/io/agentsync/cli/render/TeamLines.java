@@ -6,6 +6,7 @@ import io.agentsync.cli.text.Tone;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Sleeps;
+import io.agentsync.model.report.Standstill.QuietTeam;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
@@ -27,19 +28,29 @@ public final class TeamLines {
 
   private final List<WaitStatus> points;
   private final List<Team> cleanedUp;
+  private final List<QuietTeam> quiet;
   private final List<Explanation> causes;
   private final Instant now;
 
-  /** Takes the teams of some sync points, and the teams whose phases a cleanup has removed. */
+  /**
+   * Takes the teams of some sync points, and the teams whose phases a cleanup has removed.
+   *
+   * @param quiet the teams that get a second line if members are down
+   */
   public TeamLines(
-      List<WaitStatus> points, List<Team> cleanedUp, List<Explanation> causes, Instant now) {
+      List<WaitStatus> points,
+      List<Team> cleanedUp,
+      List<QuietTeam> quiet,
+      List<Explanation> causes,
+      Instant now) {
     this.points = points;
     this.cleanedUp = cleanedUp;
+    this.quiet = quiet;
     this.causes = causes;
     this.now = now;
   }
 
-  /** Returns one sentence for each team, wrapped, with the longest wait first. */
+  /** Returns the lines of each team, wrapped, with the longest wait first. */
   public List<String> lines(TextStyle style) {
     return lines(MOST_TEAMS, style);
   }
@@ -57,7 +68,8 @@ public final class TeamLines {
     }
     teams.sort(
         Comparator.comparing((Team it) -> !it.isActive())
-            .thenComparing(it -> it.waitingSince().orElse(Instant.MAX)));
+            .thenComparing(it -> it.waitingSince().orElse(Instant.MAX))
+            .thenComparing(it -> advice(it).isEmpty()));
     WaitingFor waits = new WaitingFor(points, causes);
     ShortScopes scopes = ShortScopes.of(points, style);
     List<String> lines = new ArrayList<>();
@@ -71,6 +83,7 @@ public final class TeamLines {
               style.paint(Tone.STRONG, "Team " + Phrases.first(team.members(), MOST_NAMES) + place)
                   + style.plain(": " + position(team) + ", " + state(team, waits) + takeover(team)),
               2));
+      advice(team).ifPresent(it -> lines.addAll(style.wrap(style.plain("  " + it), 2)));
     }
     if (teams.size() > most) {
       lines.add(style.paint(Tone.MUTED, "and " + Phrases.count(teams.size() - most, "more team")));
@@ -85,6 +98,26 @@ public final class TeamLines {
       lines.add("");
     }
     return lines;
+  }
+
+  /** Returns what to do about the members of a quiet team that are down, if any are. */
+  public static Optional<String> adviceOnDownMembers(QuietTeam quiet) {
+    if (quiet.down().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Phrases.some(quiet.down())
+            + (quiet.down().size() == 1
+                ? " is not running. If it still belongs to the team, start it."
+                : " are not running. If they still belong to the team, start them."));
+  }
+
+  private Optional<String> advice(Team team) {
+    return quiet.stream()
+        .filter(it -> it.team().scope().equals(team.scope()))
+        .filter(it -> it.team().phases().equals(team.phases()))
+        .findFirst()
+        .flatMap(TeamLines::adviceOnDownMembers);
   }
 
   /** A team that has stopped between two rounds may have finished, and never begin the next. */

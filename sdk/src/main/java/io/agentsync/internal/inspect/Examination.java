@@ -8,6 +8,7 @@ import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.evidence.Teams;
 import io.agentsync.internal.evidence.WaitEvidence;
 import io.agentsync.internal.inspect.SubjectReader.InSpace;
+import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
@@ -105,6 +106,14 @@ public final class Examination {
   /** Returns the activities of some agents of the {@link #roster}. */
   public Activities activities(List<ScopedName> names) {
     return agents.activities(names);
+  }
+
+  /** Returns some agents with their earlier registrations, without those that never had any. */
+  public List<JobAgent> withHistories(List<ScopedName> names) {
+    agents.prefetch(names);
+    return names.stream()
+        .flatMap(it -> agents.in(SyncSpaces.syncPoints(it.scope())).latest(it.id()).stream())
+        .toList();
   }
 
   /** Measures how long the machine has slept since some events. */

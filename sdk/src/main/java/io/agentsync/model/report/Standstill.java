@@ -68,11 +68,20 @@ public record Standstill(
    * team may rightly be idle.
    *
    * @param running its members that are running
+   * @param down its members whose stop or death is on record, unless it has finished or has
+   *     continued without them
+   * @param mayBeStuck the running members, without those that have started since another went down,
+   *     and so may only be looking for that member
    * @param since when anything last happened, {@linkplain Sleeps skipping the sleep}
    * @param evidence what the samples show one of them doing, as a lowercase clause
    */
   public record QuietTeam(
-      Team team, Set<String> running, Instant since, Optional<String> evidence) {
+      Team team,
+      Set<String> running,
+      Set<String> down,
+      Set<String> mayBeStuck,
+      Instant since,
+      Optional<String> evidence) {
 
     public String message(Instant now) {
       return "the team of %s has been quiet for %s in round %d, and no member is waiting%s"

@@ -227,7 +227,8 @@ final class AgentTools {
                 true,
                 shown,
                 true,
-                points.standstill().cleanedUp()),
+                points.standstill().cleanedUp(),
+                points.standstill().teams()),
             new RegistryReport(
                 store, now, running, progress().ofAgents(running), Optional.empty(), List.of()));
   }
@@ -254,7 +255,8 @@ final class AgentTools {
             progress().ofDiagnoses(List.of(diagnosis)),
             false,
             obstacle,
-            obstacle.map(it -> synchronizer.admin().verdictOn(diagnosis, it))));
+            obstacle.map(it -> synchronizer.admin().verdictOn(diagnosis, it)),
+            List.of()));
   }
 
   private String diagnoseAll() {

@@ -94,6 +94,8 @@ public record DiagnosesReport(
         new TeamLines(
                 points.stream().map(it -> it.withFailures(troubled)).toList(),
                 standstill.cleanedUp(),
+                // A quiet team has a paragraph of its own, with the advice.
+                List.of(),
                 causes,
                 now)
             .paragraph(style));
@@ -235,7 +237,14 @@ public record DiagnosesReport(
         .map(
             it ->
                 new DiagnosisReport(
-                    store, now, it, progress, verbose, standstill.unwritable(), Optional.empty()))
+                    store,
+                    now,
+                    it,
+                    progress,
+                    verbose,
+                    standstill.unwritable(),
+                    Optional.empty(),
+                    List.of()))
         .toList();
   }
 }

@@ -13,6 +13,7 @@ import io.agentsync.model.Finding;
 import io.agentsync.model.Participant;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.report.Health;
+import io.agentsync.model.report.Standstill.QuietTeam;
 import io.agentsync.model.report.UnwritableStore;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.text.Text;
@@ -27,6 +28,7 @@ import java.util.Optional;
  * @param verbose whether to show whole stacks, and every worker of a gather
  * @param unwritable why agents cannot write to the store
  * @param health the verdict for the last line, if the wait alone does not decide it
+ * @param quiet the quiet teams, if the report has looked for them
  */
 public record DiagnosisReport(
     String store,
@@ -35,7 +37,8 @@ public record DiagnosisReport(
     ProgressMark progress,
     boolean verbose,
     Optional<String> unwritable,
-    Optional<Health> health)
+    Optional<Health> health,
+    List<QuietTeam> quiet)
     implements Report {
 
   public DiagnosisReport {
@@ -56,7 +59,7 @@ public record DiagnosisReport(
     List<String> lines = style.pageOf(store);
     lines.addAll(StandstillLines.ofStore(unwritable, style));
     lines.addAll(
-        new TeamLines(List.of(diagnosis.point()), List.of(), diagnosis.explanations(), now)
+        new TeamLines(List.of(diagnosis.point()), List.of(), quiet, diagnosis.explanations(), now)
             .paragraph(style));
     lines.addAll(DiagnosisText.lines(this, style));
     lines.add("");

@@ -1,6 +1,7 @@
 package io.agentsync.cli.render.diagnose;
 
 import io.agentsync.cli.render.SyncPointMark;
+import io.agentsync.cli.render.TeamLines;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.report.ScopedName;
@@ -9,6 +10,7 @@ import io.agentsync.model.report.Standstill.QuietTeam;
 import io.agentsync.model.report.Standstill.StuckAgent;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.UnwritableStore;
+import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,8 +66,27 @@ record StandstillLines(Standstill found, Instant now) {
     String place = new ScopedName(team.phase(), team.scope()).label();
     return paragraph(
         style.plain(SyncPointMark.SYNCING.symbol(style) + " " + place + ": " + quiet.message(now)),
-        "If the members are stuck, remove what is blocking them, or restart them.",
+        TeamLines.adviceOnDownMembers(quiet)
+            .map(it -> it + adviceOnOthers(quiet))
+            .orElse("If the members are stuck, remove what is blocking them, or restart them."),
         style);
+  }
+
+  /** Leaves out the members that have a paragraph of their own. */
+  private String adviceOnOthers(QuietTeam quiet) {
+    List<ScopedName> stuck = found.agents().stream().map(StuckAgent::name).toList();
+    List<String> others =
+        quiet.mayBeStuck().stream()
+            .filter(it -> !stuck.contains(ScopedName.ofAgent(it, quiet.team().scope())))
+            .toList();
+    if (others.isEmpty()) {
+      return "";
+    }
+    return " If "
+        + Phrases.some(others)
+        + (others.size() == 1
+            ? " is stuck, remove what is blocking it, or restart it."
+            : " are stuck, remove what is blocking them, or restart them.");
   }
 
   private static List<String> of(StuckAgent agent, TextStyle style) {

@@ -22,6 +22,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.report.Standstill.QuietTeam;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
@@ -48,6 +49,7 @@ import java.util.function.Predicate;
  * @param all the sync points before any filter, among which short names have to be unique
  * @param sumsUpJobs whether one line stands for the completed stages of all jobs
  * @param cleanedUp the running teams whose phases a cleanup has removed
+ * @param quiet the quiet teams, if the report has looked for them
  */
 public record ListReport(
     String store,
@@ -58,7 +60,8 @@ public record ListReport(
     boolean summarize,
     List<WaitStatus> all,
     boolean sumsUpJobs,
-    List<Team> cleanedUp)
+    List<Team> cleanedUp,
+    List<QuietTeam> quiet)
     implements Report {
 
   /** From this width on, the rows of jobs and runs keep their state, their name and their age. */
@@ -84,7 +87,7 @@ public record ListReport(
       List<Explanation> causes,
       List<WaitStatus> points,
       List<Problem> problems) {
-    this(store, now, causes, points, problems, true, points, true, List.of());
+    this(store, now, causes, points, problems, true, points, true, List.of(), List.of());
   }
 
   /** Returns whether the table has nothing to show. */
@@ -99,7 +102,7 @@ public record ListReport(
       return List.of();
     }
     List<String> lines = style.pageOf(store);
-    TeamLines teams = new TeamLines(all, cleanedUp, causes, now);
+    TeamLines teams = new TeamLines(all, cleanedUp, quiet, causes, now);
     if (points.isEmpty()) {
       lines.addAll(teams.lines(style));
       return lines;

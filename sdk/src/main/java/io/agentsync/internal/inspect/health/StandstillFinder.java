@@ -1,7 +1,9 @@
 package io.agentsync.internal.inspect.health;
 
+import io.agentsync.internal.diagnosis.rules.Present;
 import io.agentsync.internal.evidence.Silence;
 import io.agentsync.internal.inspect.Examination;
+import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentActivity.Step;
@@ -43,6 +45,7 @@ final class StandstillFinder {
   private final Map<ScopedName, AgentActivity> activities;
   private final List<WaitStatus> waits;
   private final List<Team> teams;
+  private final DownMembers downMembers;
 
   StandstillFinder(
       Examination read,
@@ -53,6 +56,7 @@ final class StandstillFinder {
       Instant now) {
     this.now = now;
     this.waits = waits;
+    this.downMembers = new DownMembers(read, waits);
     this.running =
         roster.agents().stream()
             .filter(it -> covered.run().isEmpty() || covered.equals(it.worksIn()))
@@ -151,16 +155,31 @@ final class StandstillFinder {
         id -> Optional.ofNullable(activities.get(ScopedName.ofAgent(id, team.scope())));
     List<AgentInfo> infos = members.stream().map(AgentEntry::info).toList();
     Set<String> names = Names.sorted(infos.stream().map(AgentInfo::agentId).toList());
+    Instant since =
+        silence
+            .since(
+                infos,
+                activity,
+                team.phaseBegan().map(sincePhasesBegan::skipSince).stream().toList())
+            .orElse(null);
+    if (since == null) {
+      return Optional.empty();
+    }
+    List<JobAgent> down = downMembers.of(team, names);
+    List<String> mayBeStuck =
+        infos.stream()
+            .filter(
+                it -> down.stream().noneMatch(gone -> Present.hasStartedSince(gone.lastSign(), it)))
+            .map(AgentInfo::agentId)
+            .toList();
     String first = names.iterator().next();
-    return silence
-        .since(
-            infos, activity, team.phaseBegan().map(sincePhasesBegan::skipSince).stream().toList())
-        .map(
-            since ->
-                new QuietTeam(
-                    team,
-                    names,
-                    since,
-                    activity.apply(first).flatMap(Silence::evidence).map((first + ": ")::concat)));
+    return Optional.of(
+        new QuietTeam(
+            team,
+            names,
+            Names.sorted(down.stream().map(JobAgent::name).toList()),
+            Names.sorted(mayBeStuck),
+            since,
+            activity.apply(first).flatMap(Silence::evidence).map((first + ": ")::concat)));
   }
 }

@@ -5,7 +5,8 @@
  *   <li>{@code StoreSurveyor} goes through all waits, and {@code TroubledAgents} adds the agents
  *       that have failed, with the judge's verdict on each.
  *   <li>{@code StandstillFinder} finds the agents and teams that make no progress while nobody is
- *       waiting, and {@code RequiredAgents} the agents that should be running.
+ *       waiting, {@code DownMembers} the members that such a team lacks, and {@code RequiredAgents}
+ *       the agents that should be running.
  *   <li>{@code LaterSuccesses} shows which failures are out of date, and {@code VanishedFailures}
  *       and {@code VanishedRuns} find those that have come and gone between two checks.
  * </ul>

@@ -1,0 +1,61 @@
+package io.agentsync.internal.inspect.health;
+
+import io.agentsync.internal.diagnosis.EndingKind;
+import io.agentsync.internal.inspect.Examination;
+import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.model.SyncState;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.Team;
+import io.agentsync.model.report.WaitStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+
+/** Finds the members whose stop or death is on record, and that their team may still need. */
+record DownMembers(Examination read, List<WaitStatus> waits) {
+
+  List<JobAgent> of(Team team, Set<String> running) {
+    List<ScopedName> absent =
+        team.members().stream()
+            .filter(it -> !running.contains(it))
+            .map(it -> ScopedName.ofAgent(it, team.scope()))
+            .toList();
+    if (absent.isEmpty()) {
+      return List.of();
+    }
+    // All runs share their agents, so an agent of that name may have moved on to another run.
+    List<JobAgent> members =
+        read.withHistories(absent).stream()
+            .filter(it -> it.latest().run().equals(team.scope().run()))
+            .toList();
+    // Only a member's return shows that a team has finished. The others may be closing down.
+    if (members.stream().anyMatch(DownMembers::hasReturned)) {
+      return List.of();
+    }
+    return members.stream()
+        .filter(it -> isDown(it) && !haveContinuedWithout(it, team, running))
+        .toList();
+  }
+
+  private static boolean hasReturned(JobAgent member) {
+    return EndingKind.of(member.latest(), member.info()) == EndingKind.SUCCESS
+        && member.latest().end().filter(it -> !it.byAnother()).isPresent();
+  }
+
+  private static boolean isDown(JobAgent member) {
+    return switch (EndingKind.of(member.latest(), member.info())) {
+      case STOP, CRASH, PASSED_ON -> true;
+      case NONE, SUCCESS, EXIT -> false;
+    };
+  }
+
+  /** The others may have excused the member, or formed a smaller team with other phases. */
+  private boolean haveContinuedWithout(JobAgent member, Team team, Set<String> running) {
+    Instant ended = member.lastSign();
+    return waits.stream()
+        .filter(it -> it.scope().equals(team.scope()) && it.countsAs(SyncState.COMPLETED))
+        .map(WaitStatus::status)
+        .filter(it -> it.arrived().containsAll(running) && !it.arrived().contains(member.name()))
+        .anyMatch(it -> it.endedAt().filter(ended::isBefore).isPresent());
+  }
+}
