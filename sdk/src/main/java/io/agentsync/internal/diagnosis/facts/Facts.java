@@ -175,6 +175,14 @@ public record Facts(
       return SessionProcess.UNKNOWN;
     }
 
+    /** Returns whether a registration's process, or its {@code exec}, is known to be killed. */
+    default boolean wasKilled(Registration held) {
+      return !held.endsWithClient()
+          && held.evidenceSession()
+              .filter(it -> processOf(it).state() == LastProcess.KILLED)
+              .isPresent();
+    }
+
     /** Returns the agents that arrived in a generation from processes that have died since. */
     default Set<String> died(Generation generation) {
       return Set.of();

@@ -236,7 +236,7 @@ final class EndedAgentRules {
               .<Reason>map(code -> new Exited(code, failed, Optional.empty(), last.detail()))
               .orElseGet(() -> new Failed(last.action(), failed, ErrorClue.of(last.detail()))));
     }
-    return process.state() == LastProcess.KILLED && !last.endsWithClient()
+    return agent.at().registry().wasKilled(last)
         ? Optional.of(Died.silently(sign))
         : Optional.empty();
   }
