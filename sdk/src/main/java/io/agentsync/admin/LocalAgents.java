@@ -95,7 +95,8 @@ public final class LocalAgents {
 
   /**
    * Runs code that waits at a sync point, and reports each new urgent cause of that wait to a
-   * listener. A warning about the arrival itself (SP-26) comes as a cause that is over.
+   * listener. A warning about an arrival (SP-26) comes as a cause that is over, or of the kind
+   * {@code DIED_WAITING}.
    *
    * @param listener called on a library thread, which it must not block
    */

@@ -2,6 +2,7 @@ package io.agentsync.cli.invocation;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.StoreLocation;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.report.Desertion;
@@ -72,6 +73,7 @@ public final class MessageWriter {
 
   /**
    * Waits at a sync point, and meanwhile prints each new urgent cause, unless {@code -q} is given.
+   * A warning about an arrival is always printed, because the wait may succeed in spite of it.
    */
   public <T> T tellingCauses(AgentSynchronizer synchronizer, String syncId, Supplier<T> waiting) {
     return tellingCauses(synchronizer, syncId, any -> {}, waiting);
@@ -86,7 +88,7 @@ public final class MessageWriter {
     Consumer<Explanation> print =
         found -> {
           List<Text> summary = found.summary();
-          if (found.cause().over()) {
+          if (found.cause().over() || found.cause().kind() == CauseKind.DIED_WAITING) {
             printTrouble(List.of(Text.of("warning: ", summary.get(0)), summary.get(1)));
           } else if (!options.quiet) {
             printTrouble(

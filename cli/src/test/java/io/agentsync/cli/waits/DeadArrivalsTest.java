@@ -99,6 +99,17 @@ class DeadArrivalsTest {
   }
 
   @Test
+  void sp26_anArrivalThatFillsTheMinimumIsWarnedOfOnce_evenIfTheCallIsQuiet() throws Exception {
+    killAnn("--with bob,cy --at-least 2 --run r");
+
+    Ran bob = run("sync p --agent bob --with ann,cy --at-least 2 --run r --timeout 5s -q --json");
+
+    assertThat(bob.err())
+        .startsWith("sync-diag: warning: ann died after arriving at p")
+        .containsOnlyOnce("its arrival still counts");
+  }
+
+  @Test
   void sp26_theConflictOfADeclarationNamesTheArrivalAndTheRepair() throws Exception {
     killAnn("--with bbo");
 

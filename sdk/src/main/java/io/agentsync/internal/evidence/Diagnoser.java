@@ -180,8 +180,17 @@ public final class Diagnoser {
 
   /** Finds the causes at the sync points that are open or damaged. */
   public RootCauses ofOpenWaits() {
+    return ofOpenWaits(any -> true);
+  }
+
+  /** Does the same for some of those sync points. */
+  RootCauses ofOpenWaits(Predicate<Subject> some) {
     return new RootCauses(
-        subjects.stream().filter(Diagnoser::isOpenOrDamaged).map(it -> facts(it, false)).toList(),
+        subjects.stream()
+            .filter(Diagnoser::isOpenOrDamaged)
+            .filter(some)
+            .map(it -> facts(it, false))
+            .toList(),
         lastSeenIndex(),
         Instant.MAX);
   }
@@ -443,7 +452,7 @@ public final class Diagnoser {
     return wait instanceof Gather ? Map.of() : agents.duplicates(wait);
   }
 
-  private Facts facts(Subject subject, boolean cleanedUp) {
+  Facts facts(Subject subject, boolean cleanedUp) {
     Optional<Generation> newest = subject.newest();
     Map<String, Instant> arrivals = new HashMap<>();
     newest.ifPresent(

@@ -23,7 +23,7 @@ record UnconfirmedAnswer(
   }
 
   boolean hasNews() {
-    return request.end().isEmpty() && answer.explanations().stream().anyMatch(request::isNew);
+    return request.end().isEmpty() && answer.toReport().anyMatch(request::isNew);
   }
 
   boolean claimsNeverSeen() {
@@ -46,9 +46,13 @@ record UnconfirmedAnswer(
 
   /** Returns the causes that a second read has to confirm (SP-22). */
   List<Cause> toConfirm() {
-    return answer.explanations().stream()
-        .filter(request::isToConfirm)
-        .map(Explanation::cause)
+    return answer.toReport().filter(request::isToConfirm).map(Explanation::cause).toList();
+  }
+
+  /** Returns those of some causes that a second read confirms, or that need no confirmation. */
+  List<Explanation> confirmed(List<Explanation> causes, WaitEvidence after) {
+    return causes.stream()
+        .filter(it -> !request.isToConfirm(it) || waits.confirms(it.cause(), after))
         .toList();
   }
 

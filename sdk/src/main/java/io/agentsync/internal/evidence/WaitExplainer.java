@@ -140,6 +140,7 @@ public final class WaitExplainer {
    *
    * @param validUntil when time alone may change the causes
    * @param explanations what to report to its agents
+   * @param deaths the warnings about {@link DeadArrivals}, which are never the cause of an end
    * @param ofFailure what to store if it fails; empty if that is not certain
    * @param ofWorkers in a gather, what to store about each missing worker
    * @param ofGivingUp what to store if a caller gives up; empty if that is not certain
@@ -149,6 +150,7 @@ public final class WaitExplainer {
       Moment at,
       Instant validUntil,
       List<Explanation> explanations,
+      List<Explanation> deaths,
       Optional<RootCause> ofFailure,
       Map<String, RootCause> ofWorkers,
       Optional<KnownCause> ofGivingUp) {
@@ -159,7 +161,16 @@ public final class WaitExplainer {
 
     /** Returns what the next request needs to recognize these causes. */
     public Set<String> keys() {
-      return explanations.stream().map(Explanation::key).collect(Collectors.toSet());
+      return toReport().map(Explanation::key).collect(Collectors.toSet());
+    }
+
+    Stream<Explanation> toReport() {
+      return Stream.concat(explanations.stream(), deaths.stream());
+    }
+
+    Answer withDeaths(List<Explanation> others) {
+      return new Answer(
+          about, at, validUntil, explanations, others, ofFailure, ofWorkers, ofGivingUp);
     }
 
     /** Returns an answer with other news, and with only those causes to store that are certain. */
@@ -167,13 +178,20 @@ public final class WaitExplainer {
       Map<String, RootCause> workers = new TreeMap<>(ofWorkers);
       workers.values().removeIf(certain.negate());
       return new Answer(
-          about, at, validUntil, otherNews, ofFailure.filter(certain), workers, ofGivingUp);
+          about, at, validUntil, otherNews, deaths, ofFailure.filter(certain), workers, ofGivingUp);
     }
 
     /** Returns an answer that has a cause for giving up only if that is certain. */
     Answer givingUpIf(Predicate<KnownCause> certain) {
       return new Answer(
-          about, at, validUntil, explanations, ofFailure, ofWorkers, ofGivingUp.filter(certain));
+          about,
+          at,
+          validUntil,
+          explanations,
+          deaths,
+          ofFailure,
+          ofWorkers,
+          ofGivingUp.filter(certain));
     }
   }
 
@@ -203,14 +221,22 @@ public final class WaitExplainer {
    */
   public CompletableFuture<Answer> askForNews(Wait wait, Set<String> reported) {
     return ask(
-        new CauseRequest(wait, Optional.empty(), reported, new CompletableFuture<>()),
+        new CauseRequest(wait, Optional.empty(), reported, false, new CompletableFuture<>()),
+        pace.untilNews());
+  }
+
+  /** Loads the code for an answer, so that the next one is not {@linkplain #isCold slow}. */
+  public CompletableFuture<?> warmUp(Wait wait) {
+    return ask(
+        new CauseRequest(wait, Optional.empty(), Set.of(), true, new CompletableFuture<>()),
         pace.untilNews());
   }
 
   /** Asks after a delay why a wait ends. Cancelling the answer withdraws the request. */
   public CompletableFuture<Answer> askAboutEnd(Wait wait, Instant end, Duration delay) {
     return ask(
-        new CauseRequest(wait, Optional.of(end), Set.of(), new CompletableFuture<>()), delay);
+        new CauseRequest(wait, Optional.of(end), Set.of(), false, new CompletableFuture<>()),
+        delay);
   }
 
   private CompletableFuture<Answer> ask(CauseRequest request, Duration delay) {
@@ -424,6 +450,7 @@ public final class WaitExplainer {
     agents = read;
     related.readUnlessFitting(CauseRequest.waitsOfMissingAgents(due, read));
     related.readRecent(awaited.keySet().stream().map(JournalName::space).distinct().toList());
+    read.prefetchSessions(sessionsToProbe(due));
     List<UnconfirmedAnswer> unconfirmed = new ArrayList<>();
     due.stream()
         .collect(Collectors.groupingBy(each -> each.about().point().space()))
@@ -453,6 +480,14 @@ public final class WaitExplainer {
     return likely;
   }
 
+  private List<String> sessionsToProbe(List<CauseRequest> due) {
+    return due.stream()
+        .filter(each -> !each.warmUp())
+        .flatMap(each -> related.subject(each.about().point()).stream())
+        .flatMap(DeadArrivals::sessionsToProbe)
+        .toList();
+  }
+
   /** The worker confirms these answers, by checking that its wait is still the same (SP-22). */
   private Map<JournalName, Answer> earlyAnswers(List<CauseRequest> due, Registries agents) {
     Map<JournalName, Answer> found = new HashMap<>();
@@ -472,6 +507,7 @@ public final class WaitExplainer {
                 Wait.of(wait.point(), open),
                 now,
                 now.wall(),
+                List.of(),
                 List.of(),
                 causes.ofFailure(point.name().id()),
                 WorkerEvidence.ofWorkers(point, causes),
@@ -506,9 +542,11 @@ public final class WaitExplainer {
       Subject point = related.subject(request.about().point()).orElse(null);
       Generation newest = point == null ? null : point.newest().orElse(null);
       if (point != null && newest != null && newest.nonce().equals(request.about().nonce())) {
-        unconfirmed.add(
-            new UnconfirmedAnswer(
-                request, newest, waits, answer(point, request.end(), diagnoser, now)));
+        Answer answer = answer(point, request.end(), diagnoser, now);
+        if (!request.warmUp()) {
+          answer = answer.withDeaths(DeadArrivals.at(point, diagnoser));
+        }
+        unconfirmed.add(new UnconfirmedAnswer(request, newest, waits, answer));
       }
     }
     return unconfirmed;
@@ -530,10 +568,8 @@ public final class WaitExplainer {
         request.end().isPresent()
             ? after.knowing(found.about().point().id(), tentative.generation())
             : after;
-    List<Explanation> news =
-        found.explanations().stream()
-            .filter(it -> !request.isToConfirm(it) || tentative.waits().confirms(it.cause(), later))
-            .toList();
+    List<Explanation> news = tentative.confirmed(found.explanations(), later);
+    List<Explanation> deaths = tentative.confirmed(found.deaths(), after);
     boolean confirmed = news.size() == found.explanations().size();
     boolean inHindsight = !tentative.generation().open() || isPast(request.end(), found.at());
     // The cause with which a generation has ended needs no proof.
@@ -542,10 +578,11 @@ public final class WaitExplainer {
             || (confirmed && current && request.end().isPresent());
     Answer answer =
         found
+            .withDeaths(deaths)
             .with(news, cause -> certain || (confirmed && !inHindsight && isSelfContained(cause)))
             .givingUpIf(
                 it -> confirmed && (seesAll || !UnconfirmedAnswer.isNeverSeen(it.cause().kind())));
-    if (confirmed && request.end().isEmpty()) {
+    if (confirmed && deaths.size() == found.deaths().size() && request.end().isEmpty()) {
       answers.put(answer.about(), answer);
     }
     request.answer().complete(answer);
@@ -568,6 +605,7 @@ public final class WaitExplainer {
           wait,
           now,
           Instant.MAX,
+          List.of(),
           List.of(),
           diagnoser.failure(point.name(), generation, point.past()).map(Failure::root),
           Map.of(),
@@ -603,6 +641,7 @@ public final class WaitExplainer {
         now,
         validUntil,
         news,
+        List.of(),
         ofFailure,
         WorkerEvidence.ofWorkers(point, causes),
         end.isEmpty() ? causes.ofGivingUp(point.name().id()) : Optional.empty());

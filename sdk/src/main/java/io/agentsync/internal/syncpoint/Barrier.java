@@ -384,6 +384,21 @@ public final class Barrier extends Generation {
         : Timeout.of(this, passed, cause, op, at);
   }
 
+  /**
+   * Returns those of some arrived agents that it depends on together: its minimum is met only with
+   * them, or they count toward its quorum. A quorum ends the wait as soon as it is met, so it never
+   * has an arrival to spare.
+   */
+  public Set<String> dependsOn(Set<String> agents) {
+    if (spec.quorum().isPresent()) {
+      Set<String> counted = new HashSet<>(agents);
+      counted.removeIf(it -> claims.latestOf(it).orElseThrow().status() != ArrivalStatus.OK);
+      return counted;
+    }
+    int others = claims.agents().size() - agents.size();
+    return enoughHaveArrived() && others < enoughAtDeadline().orElseThrow() ? agents : Set.of();
+  }
+
   private boolean enoughHaveArrived() {
     return enoughAtDeadline().filter(least -> claims.agents().size() >= least).isPresent();
   }

@@ -98,7 +98,7 @@ public final class ScriptedStore {
   }
 
   /** Returns the number of calls of any kind. */
-  int callsSoFar() {
+  public int callsSoFar() {
     return calls.values().stream().mapToInt(Integer::intValue).sum();
   }
 

@@ -225,7 +225,7 @@ public final class TestProcess {
   }
 
   /** As {@link #call}, of an agent that continues with some of the others at the deadline. */
-  RecordingSink<SyncResult> callAtLeast(int least, String agent, String... others) {
+  public RecordingSink<SyncResult> callAtLeast(int least, String agent, String... others) {
     RecordingSink<SyncResult> recorded =
         enqueue(
             request(

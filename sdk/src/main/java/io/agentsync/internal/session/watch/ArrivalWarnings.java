@@ -2,6 +2,7 @@ package io.agentsync.internal.session.watch;
 
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.text.OldArrivals;
+import io.agentsync.internal.evidence.WaitExplainer.Answer;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.internal.syncpoint.Replays;
@@ -10,25 +11,32 @@ import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.ReplayPhrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns this process's agents at one sync point, once, that they have met what an earlier start has
- * left: dead arrivals, or a completed generation.
+ * Warns this process's agents at one sync point, once, that they have met dead arrivals, or a
+ * completed generation that an earlier start has left.
  *
- * <p>This class is not thread-safe.
+ * <p>Only {@link #warnOfDeaths} may be called by another thread than the worker's.
  */
 public final class ArrivalWarnings {
 
   /** Applications configure one logger for all warnings about a wait. */
   private static final Logger LOG = LoggerFactory.getLogger(WaitCauses.class);
+
+  /** Keeps the loss of a machine with many agents from flooding the log. */
+  private static final int MOST_DEATHS = 3;
 
   private final JournalName point;
   private final RestartMonitor restarts;
@@ -36,7 +44,10 @@ public final class ArrivalWarnings {
   private final Supplier<Audience> audience;
 
   /** The dead arrivals that this process has last warned of, by the nonce of their generation. */
-  private Map<String, OldArrivals> warnedOf = Map.of();
+  private volatile Map<String, OldArrivals> warnedOf = Map.of();
+
+  /** The agents that {@link #warnOfDeaths} has last warned of, by the nonce of their generation. */
+  private Map<String, Set<String>> deaths = Map.of();
 
   private boolean replayLogged;
 
@@ -66,6 +77,30 @@ public final class ArrivalWarnings {
       Explanation warning = dead.warning(call.agent(), generation.open()).to(audience.get());
       LOG.warn("{}", Text.join(" ", warning.summary()));
       listeners.at(point).forEach(each -> each.tell(warning));
+    }
+  }
+
+  /** Warns of each dead agent that fills a minimum or a quorum, unless it was named before. */
+  synchronized void warnOfDeaths(Answer answer) {
+    if (answer.deaths().isEmpty()) {
+      return;
+    }
+    String nonce = answer.about().nonce();
+    Set<String> named = deaths.getOrDefault(nonce, new HashSet<>());
+    deaths = Map.of(nonce, named);
+    OldArrivals old = warnedOf.get(nonce);
+    List<Explanation> found =
+        answer.deaths().stream()
+            .filter(it -> old == null || !old.agents().containsAll(it.cause().agents()))
+            .limit(MOST_DEATHS)
+            .toList();
+    for (Explanation death : found) {
+      if (named.addAll(death.cause().agents())) {
+        Explanation warning = death.to(audience.get());
+        WaitCauses.logStillWaiting(
+            point, ShownNames.of(warning.scope(), Optional.empty()), warning);
+        listeners.at(point).forEach(each -> each.tell(warning));
+      }
     }
   }
 

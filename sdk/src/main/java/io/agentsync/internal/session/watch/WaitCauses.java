@@ -106,6 +106,7 @@ public final class WaitCauses {
   private final GatherPace pace = new GatherPace();
   private volatile @Nullable Answer newest;
   private volatile ShownNames names = ShownNames.STORED;
+  private volatile boolean waiting;
 
   WaitCauses(
       SessionContext context,
@@ -137,6 +138,11 @@ public final class WaitCauses {
     return lastLook;
   }
 
+  /** Notes whether a call of this process is waiting here, at the end of a worker's turn. */
+  public void noteWaiting(boolean any) {
+    waiting = any;
+  }
+
   /** Notes that a generation is open, and how much time it has left. */
   void observe(Generation open, Duration left, boolean awaited, Moment now) {
     lastLook.observe(open, now);
@@ -154,8 +160,9 @@ public final class WaitCauses {
     } else if (beforeDeadline == null) {
       Duration delay = left.minus(explainer.lead());
       beforeDeadline = explainer.askAboutEnd(Wait.of(point, open), now.wallAfter(left), delay);
+      CompletableFuture<?> unusedWarning = beforeDeadline.thenAccept(this::warnOfDeaths);
       if (explainer.isCold() && !due) {
-        CompletableFuture<?> unused = explainer.askForNews(Wait.of(point, open), Set.of());
+        CompletableFuture<?> unused = explainer.warmUp(Wait.of(point, open));
       }
     }
     if (due) {
@@ -198,6 +205,10 @@ public final class WaitCauses {
         || (!gather && !listeners.news().claimCause(point.id(), "waiting", found, now))) {
       return;
     }
+    logStillWaiting(point, names, found);
+  }
+
+  static void logStillWaiting(JournalName point, ShownNames names, Explanation found) {
     LOG.warn(
         "This process is still waiting at {}: {}",
         SyncSpaces.scopeOf(point.space()).inLog(point.id()),
@@ -210,6 +221,14 @@ public final class WaitCauses {
     List<Explanation> causes = answer.explanations().stream().map(it -> it.to(audience())).toList();
     logged.accept(causes, gather);
     listeners.at(point).forEach(each -> each.accept(causes, gather));
+    warnOfDeaths(answer);
+  }
+
+  /** The question before the deadline is answered even if every caller has left since. */
+  private void warnOfDeaths(Answer answer) {
+    if (waiting) {
+      warnings.warnOfDeaths(answer);
+    }
   }
 
   Audience audience() {

@@ -86,6 +86,7 @@ public final class SyncPointWorker {
   private final JournalFollower<SyncRecord, SyncPoint> journal;
   private final OperationRunner operations;
   private final GenerationMonitor monitor;
+  private final WaitCauses causes;
   private final LastLook lastLook;
   private final JobGate job;
   private final FreshStart freshStart;
@@ -146,7 +147,7 @@ public final class SyncPointWorker {
     this.lock = new TurnLock(this, notifications);
     this.turns = mode.turnsOf(this, lock, journal, past);
     RestartMonitor restarts = monitors.restartsAt(point);
-    WaitCauses causes = monitors.causesAt(point, restarts, turns::spareNanos);
+    this.causes = monitors.causesAt(point, restarts, turns::spareNanos);
     this.lastLook = causes.lastLook();
     this.monitor = monitors.monitorAt(point, causes, turns::spareNanos);
     this.outcomes = new OutcomePublisher(context, notifications, point, journal);
@@ -578,6 +579,7 @@ public final class SyncPointWorker {
   /** Ends every turn, even one that has failed. */
   void planNextPoll() {
     awaited = !isIdle();
+    causes.noteWaiting(operations.anyWaiting());
     hasGather = point.space().inJob() && journal.state().gather().isPresent();
     nextPoll = ticker.nextTick();
     if (awaited && !operations.areAllHeld()) {

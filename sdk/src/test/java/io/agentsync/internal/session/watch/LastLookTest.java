@@ -228,6 +228,7 @@ class LastLookTest {
             now,
             Instant.MAX,
             List.of(),
+            List.of(),
             Optional.empty(),
             Map.of(),
             Optional.of(known)),
