@@ -37,7 +37,7 @@ class LatecomerTest extends BlameTestBase {
         SyncOptions.builder().timeout(TIMEOUT.plusMinutes(1)).build());
   }
 
-  /** Either of the missing agents would do, so the stored cause follows neither to its own wait. */
+  /** The stored cause is that c was never started, so its chain leaves out b's own wait. */
   private Cause bMissesAQuorumThatTimesOut(Runnable beforeItArrives) {
     SyncOptions.Builder options = SyncOptions.builder().timeout(TIMEOUT).quorum(2);
     Set<String> team = Set.of("a", "b", "c");

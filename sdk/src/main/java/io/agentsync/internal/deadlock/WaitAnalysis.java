@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 
 /**
  * Finds deadlocks and the agents that block others, among the sync points of one run or of no run.
@@ -41,14 +42,39 @@ public final class WaitAnalysis {
 
   /** Returns the deadlocks, and the missing agents that block others without waiting themselves. */
   public List<WaitRoot> blockers() {
+    return blockers(graph::needsAll);
+  }
+
+  /**
+   * Returns the blockers of the agents that are missing at a sync point because they are waiting
+   * elsewhere, even if it can do without them. This finds no deadlock that {@link #blockers} lacks.
+   */
+  public List<WaitRoot> blockersBehind(String syncId) {
+    int wanted = graph.pointNumber(syncId);
+    return blockers(point -> point == wanted || graph.needsAll(point)).stream()
+        .filter(it -> it.syncIds().contains(syncId))
+        .toList();
+  }
+
+  /** Returns the sync points where an agent is waiting. */
+  public List<String> waitsOf(String name) {
+    int agent = graph.agentNumber(name);
+    return agent < 0 || reduction.gone(agent)
+        ? List.of()
+        : graph.waitsAt(agent).stream().map(point -> graph.point(point).syncId()).toList();
+  }
+
+  /** Takes the sync points to which a chain continues from a blocked agent. */
+  private List<WaitRoot> blockers(IntPredicate followed) {
     List<WaitRoot> found = new ArrayList<>();
     Set<String> circular = new HashSet<>();
     for (List<Integer> points : deadlocks.all()) {
-      found.add(deadlock(WaitRoot.Kind.DEADLOCK, deadlocks, points));
+      found.add(deadlock(WaitRoot.Kind.DEADLOCK, deadlocks, points, followed));
     }
     for (List<Integer> points : possibleDeadlocks.all()) {
       if (!deadlocks.contains(points.get(0))) {
-        WaitRoot root = deadlock(WaitRoot.Kind.POSSIBLE_DEADLOCK, possibleDeadlocks, points);
+        WaitRoot root =
+            deadlock(WaitRoot.Kind.POSSIBLE_DEADLOCK, possibleDeadlocks, points, followed);
         found.add(root);
         circular.addAll(root.agents());
       }
@@ -56,8 +82,8 @@ public final class WaitAnalysis {
     for (int agent = 0; agent < graph.agents(); agent++) {
       boolean free = !reduction.blocked(agent) && !circular.contains(graph.agent(agent));
       if (free && !graph.missingAt(agent).isEmpty()) {
-        BlockedAgents blocked = new BlockedAgents(reduction);
-        blocked.blockWhereMissing(agent);
+        BlockedAgents blocked = new BlockedAgents(reduction, followed);
+        blocked.blockWhereMissing(agent, graph::needsAll);
         if (!blocked.points.isEmpty()) {
           found.add(
               blocked.root(WaitRoot.Kind.MISSING_AGENT, Set.of(agent), graph.missingAt(agent)));
@@ -67,8 +93,9 @@ public final class WaitAnalysis {
     return found;
   }
 
-  private WaitRoot deadlock(WaitRoot.Kind kind, Deadlocks among, List<Integer> points) {
-    BlockedAgents blocked = new BlockedAgents(among.reduction());
+  private WaitRoot deadlock(
+      WaitRoot.Kind kind, Deadlocks among, List<Integer> points, IntPredicate followed) {
+    BlockedAgents blocked = new BlockedAgents(among.reduction(), followed);
     points.forEach(blocked::block);
     return blocked.root(kind, among.agents(points), points);
   }
@@ -112,13 +139,15 @@ public final class WaitAnalysis {
   private final class BlockedAgents {
 
     private final GraphReduction reduction;
+    private final IntPredicate followed;
     private final Set<Integer> points = new HashSet<>();
     private final Set<Integer> agents = new HashSet<>();
     private final Map<Integer, Integer> blockedWaits = new HashMap<>();
     private final Deque<Integer> next = new ArrayDeque<>();
 
-    BlockedAgents(GraphReduction reduction) {
+    BlockedAgents(GraphReduction reduction, IntPredicate followed) {
       this.reduction = reduction;
+      this.followed = followed;
     }
 
     /** Follows the waits from the sync points that are blocked so far. */
@@ -129,7 +158,7 @@ public final class WaitAnalysis {
           boolean everywhere =
               blockedWaits.merge(agent, 1, Integer::sum) == graph.waitsAt(agent).size();
           if (everywhere && reduction.blocked(agent)) {
-            blockWhereMissing(agent);
+            blockWhereMissing(agent, followed);
           }
         }
       }
@@ -141,9 +170,9 @@ public final class WaitAnalysis {
           kind, names(blockers), names(agents), syncIds, graph.point(first).syncId());
     }
 
-    void blockWhereMissing(int agent) {
+    void blockWhereMissing(int agent, IntPredicate among) {
       for (int point : graph.missingAt(agent)) {
-        if (graph.needsAll(point)) {
+        if (among.test(point)) {
           block(point);
         }
       }

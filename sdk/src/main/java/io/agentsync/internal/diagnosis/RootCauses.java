@@ -82,6 +82,18 @@ public final class RootCauses {
   /** Keeps the description of a long chain of waits readable. */
   private static final int MOST_WAITS = 8;
 
+  /**
+   * Ranks roots by severity. Ties go to a cause over its consequence, then to a definite cause over
+   * a delay, then to the likelier hang, and then to the cause that blocks more agents.
+   */
+  private static final Comparator<Root> WORST_FIRST =
+      Comparator.comparing(Root::severity)
+          .thenComparing(root -> !root.cause().is(Trait.SECONDARY))
+          .thenComparing(root -> !isVague(root))
+          .thenComparing(RootCauses::outlook)
+          .thenComparing(root -> root.where().blocked().size())
+          .reversed();
+
   private final Map<String, Facts> points = new TreeMap<>();
   private final AbsentAgents absent;
   private final LoopRules loops;
@@ -139,12 +151,33 @@ public final class RootCauses {
   /** Returns the worst cause of a wait that fails at this moment, with a note on the others. */
   public Optional<RootCause> ofFailure(String syncId) {
     return OtherAgentsText.firstOf(
-            rootsAt(syncId, true).map(root -> at(Timing.PASSED, root)).toList())
+            rootsOfFailure(syncId).stream().map(root -> at(Timing.PASSED, root)).toList())
         .map(
             cause ->
                 cause.reason() instanceof Latecomer
                     ? cause
                     : absent.scriptBehind(point(syncId)).map(cause::hinting).orElse(cause));
+  }
+
+  /**
+   * While a barrier can do without an agent, whatever holds up that agent is no reason for an alarm
+   * there. But it does explain the end of the wait, if nothing is wrong with the missing agents.
+   */
+  private List<Root> rootsOfFailure(String syncId) {
+    List<Root> own = rootsAt(syncId, true).toList();
+    Facts at = point(syncId);
+    boolean hasSpares = at.waiting().filter(it -> it.spare() > 0).isPresent();
+    if (!hasSpares || at.gather().isPresent() || !own.stream().allMatch(RootCauses::isVague)) {
+      return own;
+    }
+    WaitAnalysis analysis = analysis(wait -> wait);
+    List<WaitRoot> blockers = new ArrayList<>(analysis.blockersBehind(syncId));
+    Set<String> explained = new HashSet<>();
+    blockers.forEach(it -> explained.addAll(involved(it)));
+    at.status().missing().stream()
+        .filter(it -> !explained.contains(it))
+        .forEach(it -> blockers.add(missingAt(at.status(), it)));
+    return explain(blockers, analysis, true).stream().sorted(WORST_FIRST).toList();
   }
 
   /** Returns the cause for a caller that gives up a wait at this moment. */
@@ -304,21 +337,11 @@ public final class RootCauses {
         ready.now());
   }
 
-  /**
-   * Returns the roots of one wait, the worst first. They are ranked by severity. Ties go to a cause
-   * over its consequence, then to a definite cause over a delay, then to the likelier hang, and
-   * then to the cause that blocks more agents.
-   */
+  /** Returns the roots of one wait, the worst first. */
   private Stream<Root> rootsAt(String syncId, boolean ending) {
     return knownRoots.computeIfAbsent(ending, this::roots).stream()
         .filter(root -> root.where().syncIds().contains(syncId))
-        .sorted(
-            Comparator.comparing(Root::severity)
-                .thenComparing(root -> !root.cause().is(Trait.SECONDARY))
-                .thenComparing(root -> !isVague(root))
-                .thenComparing(RootCauses::outlook)
-                .thenComparing(root -> root.where().blocked().size())
-                .reversed());
+        .sorted(WORST_FIRST);
   }
 
   private static Outlook outlook(Root root) {
@@ -362,24 +385,18 @@ public final class RootCauses {
   private List<Root> roots(boolean ending) {
     // After the end, the journal itself shows the failed workers.
     List<Root> roots = new ArrayList<>(ending ? List.of() : new OtherRoots(points).failedWorkers());
-    List<WaitRoot> missing = new ArrayList<>();
+    WaitAnalysis analysis = analysis(wait -> wait);
+    List<WaitRoot> blockers = new ArrayList<>(analysis.blockers());
     List<Root> unnamed = new ArrayList<>();
     Set<String> explained = new HashSet<>();
-    for (WaitRoot blocker : analysis(wait -> wait).blockers()) {
-      explained.addAll(blocker.syncIds());
-      if (blocker.kind() == WaitRoot.Kind.MISSING_AGENT) {
-        missing.add(blocker);
-      } else {
-        roots.add(circle(blocker));
-      }
-    }
+    blockers.forEach(it -> explained.addAll(it.syncIds()));
     for (Facts point : points.values()) {
       String id = point.status().syncId();
       if (point.awaits() && !explained.contains(id)) {
         // Some of the missing agents are enough, or no lead is waiting for them.
-        missing.addAll(eachMissing(point.status()));
+        blockers.addAll(eachMissing(point.status()));
       } else if (point.awaits() && point.gather().isEmpty()) {
-        missing.addAll(otherFailures(point, missing));
+        blockers.addAll(otherFailures(point, blockers));
       }
       if (point.awaits() && point.unnamed() > 0) {
         WaitRoot nobody = where(Set.of(), point.status().arrived(), Set.of(id), id);
@@ -392,15 +409,55 @@ public final class RootCauses {
         unnamed.add(new Root(nobody, cause, Severity.INFO));
       }
     }
-    roots.addAll(absentees(missing, ending));
+    roots.addAll(explain(blockers, analysis, ending));
     roots.addAll(unnamed);
     return roots;
+  }
+
+  private List<Root> explain(List<WaitRoot> blockers, WaitAnalysis analysis, boolean ending) {
+    List<Root> roots = new ArrayList<>();
+    List<WaitRoot> missing = new ArrayList<>();
+    for (WaitRoot blocker : blockers) {
+      if (blocker.kind() == WaitRoot.Kind.MISSING_AGENT) {
+        missing.add(blocker);
+      } else {
+        roots.add(circle(blocker));
+      }
+    }
+    absentees(missing, ending).forEach(it -> roots.add(withOwnWaits(it, analysis)));
+    return roots;
+  }
+
+  /**
+   * Begins the chain with the waits of agents that otherwise only appear to be busy. Such an agent
+   * is a root if it has several waits, or if one of the sync points can do without some agents.
+   */
+  private Root withOwnWaits(Root root, WaitAnalysis analysis) {
+    RootCause cause = root.cause();
+    if (!(isVague(root) && cause.reason() instanceof Busy)
+        || point(root.where().syncId()).gather().isPresent()) {
+      return root;
+    }
+    Map<String, Set<String>> waiting = new TreeMap<>();
+    for (String agent : cause.agents()) {
+      analysis
+          .waitsOf(agent)
+          .forEach(id -> waiting.computeIfAbsent(id, any -> new HashSet<>()).add(agent));
+    }
+    cause.waits().forEach(it -> waiting.remove(it.syncId()));
+    Stream<Wait> own =
+        waiting.entrySet().stream()
+            .limit(MOST_WAITS - cause.waits().size())
+            .map(it -> new Wait(it.getKey(), it.getValue(), status(it.getKey()).missing()));
+    List<Wait> chain = Stream.concat(own, cause.waits().stream()).toList();
+    return new Root(root.where(), cause.about(cause.agents(), chain), root.severity());
   }
 
   /** A barrier that can do without a failed agent may be in a cycle, which must not hide it. */
   private static List<WaitRoot> otherFailures(Facts point, List<WaitRoot> known) {
     Set<String> named = new HashSet<>();
     known.stream()
+        .filter(it -> it.kind() == WaitRoot.Kind.MISSING_AGENT)
         .filter(it -> it.syncIds().contains(point.status().syncId()))
         .forEach(it -> named.addAll(it.agents()));
     return point.status().missing().stream()

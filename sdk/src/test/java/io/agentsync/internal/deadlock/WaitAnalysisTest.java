@@ -77,6 +77,27 @@ class WaitAnalysisTest {
   }
 
   @Test
+  void behindAQuorum_aMissingAgentLeadsToItsOwnBlocker() {
+    given.waits("a", "p", "b c", 1, false).waits("b", "q", "x");
+
+    assertThat(rootsBehind("p")).containsExactly("MISSING_AGENT [x] blocks [a, b] at [p, q]");
+  }
+
+  @Test
+  void behindAQuorum_aCycleThatItCanResolveIsNoDeadlock() {
+    given.waits("a", "p", "b c", 1, false).waits("b", "q", "a");
+
+    assertThat(rootsBehind("p")).isEmpty();
+  }
+
+  @Test
+  void behindAQuorum_aDeadlockDoesNotIncludeItsAgents() {
+    given.waits("a", "p", "b c", 1, false).waits("b", "q", "x").waits("x", "r", "b");
+
+    assertThat(rootsBehind("p")).containsExactly("DEADLOCK [b, x] blocks [a] at [p, q, r]");
+  }
+
+  @Test
   void anAgentThatWaitsAtTwoSyncPointsMakesADeadlockOnlyPossible() {
     given.waits("a", "p", "b").waits("b", "q", "a").waits("b", "s", "a");
     assertThat(roots()).containsExactly("POSSIBLE_DEADLOCK [a, b] blocks [] at [p, q, s]");
@@ -120,12 +141,19 @@ class WaitAnalysisTest {
   }
 
   private List<String> roots(String... gone) {
-    return new WaitAnalysis(given.syncPoints(), Set.of(gone))
-        .blockers().stream()
-            .map(
-                root ->
-                    "%s %s blocks %s at %s"
-                        .formatted(root.kind(), root.agents(), root.blocked(), root.syncIds()))
-            .toList();
+    return inWords(new WaitAnalysis(given.syncPoints(), Set.of(gone)).blockers());
+  }
+
+  private List<String> rootsBehind(String syncId) {
+    return inWords(new WaitAnalysis(given.syncPoints(), Set.of()).blockersBehind(syncId));
+  }
+
+  private static List<String> inWords(List<WaitAnalysis.WaitRoot> roots) {
+    return roots.stream()
+        .map(
+            root ->
+                "%s %s blocks %s at %s"
+                    .formatted(root.kind(), root.agents(), root.blocked(), root.syncIds()))
+        .toList();
   }
 }

@@ -100,8 +100,8 @@ public final class LatecomerRules {
   }
 
   /**
-   * The stored cause may omit a latecomer's wait, because it holds only one chain of waits, and no
-   * chain from a barrier that can do without some agents.
+   * The stored cause may omit a latecomer's wait, because it holds only one chain of waits. Earlier
+   * versions store no chain from a barrier that can do without some agents.
    */
   private static boolean wereWaitingElsewhere(MissingAgent agent, Generation missed) {
     Instant due = missed.end().orElseThrow().due();
