@@ -111,4 +111,13 @@ class SpareAgentTest extends BlameTestBase {
 
     assertThat(causeOfTimeout().kind()).isEqualTo(CauseKind.DEADLINE_PASSED);
   }
+
+  @Test
+  void theAdvicePointsToTheAgentThatIsMissingAtTheOtherSyncPoint() {
+    waits("b", "q", "a");
+    aWaitsForEither(true);
+
+    assertThat(advice(causeOfTimeout()))
+        .startsWith("If the wait at q was holding up b, check a first.");
+  }
 }

@@ -13,6 +13,7 @@ import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 
 /** Words what a running agent is doing, and what to do about it, for any reason. */
 record ProgressText(CauseText text, Work work) {
@@ -183,7 +184,7 @@ record ProgressText(CauseText text, Work work) {
       case WORKING ->
           text.over() ? Text.of("Check that this is not an endless loop. ", moreTime) : moreTime;
       case ADVANCING -> moreTime;
-      case UNKNOWN -> howToGetEvidence();
+      case UNKNOWN -> Text.of(ifBlockedInOwnWait(), howToGetEvidence());
       case UNMEASURED ->
           Text.format(
               "To find out whether %s %s working or hung, have %s call progress()",
@@ -228,6 +229,20 @@ record ProgressText(CauseText text, Work work) {
           Text.format(
               "Correct the rejected call and have %s %s again", agents, text.kind().arrive());
     };
+  }
+
+  /** A chain begins with a wait of the agents themselves if they may be blocked in it. */
+  private Text ifBlockedInOwnWait() {
+    List<CauseFacts.Wait> chain = text.cause().waits();
+    CauseFacts.Wait own = chain.size() < 2 ? null : chain.get(0);
+    if (own == null
+        || own.missing().isEmpty()
+        || !text.cause().agents().containsAll(own.arrived())) {
+      return Text.EMPTY;
+    }
+    return Text.format(
+        "If the wait at %s %s holding up %s, check %s first. ",
+        own.syncId(), text.isOrWas(), Text.agents(own.arrived()), Text.agents(own.missing()));
   }
 
   private Text howToGetEvidence() {
