@@ -308,6 +308,42 @@ class GivenUpWaitTest {
         .doesNotContain("Check ann");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void soItDoesAfterTheOthersHavePassedWithAMinimum(int rounds) {
+    CompletableFuture<SyncResult> bob = waitWithAMinimumOfOne("bob");
+    annEndsWithTheTimeout(TRIO);
+    time.advance(TIMEOUT);
+    bob.join().orThrow();
+    if (rounds == 2) {
+      List<CompletableFuture<SyncResult>> both =
+          List.of(waitWithAMinimumOfOne("bob"), waitWithAMinimumOfOne("editor"));
+      time.advance(TIMEOUT);
+      both.forEach(it -> it.join().orThrow());
+    }
+
+    assertThat(run("registry").err())
+        .contains("Check editor before you restart it", "diagnose p")
+        .doesNotContain("Check ann");
+  }
+
+  @Test
+  void aBarrierThatBeganAfterAnAgentGaveUpIsNotItsWait() {
+    annEndsWithTheTimeout(PAIR);
+    sync.cleanupSyncPoint("p");
+    time.advance(Duration.ofSeconds(1));
+    CompletableFuture<SyncResult> bob = waitWithAMinimumOfOne("bob");
+    time.advance(TIMEOUT);
+    bob.join().orThrow();
+
+    assertThat(run("registry").err()).contains("deregister ann").doesNotContain("diagnose p");
+  }
+
+  private CompletableFuture<SyncResult> waitWithAMinimumOfOne(String agent) {
+    return sync.joinOrCreateSyncPoint(
+        "p", agent, TRIO, SyncOptions.builder().timeout(TIMEOUT).atLeast(1).build());
+  }
+
   @Test
   void theTimeoutOfAnotherFutureIsTheAgentsOwnFailure() {
     execute("ann", PAIR, wait -> new CompletableFuture<>().get(0, TimeUnit.SECONDS));

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,10 +67,24 @@ public record HeldUpAgents(WaitStatus point, List<AgentEntry> agents, Set<String
   }
 
   private static List<WaitStatus> latestFirst(Survey store) {
-    return store.points().stream()
-        .filter(it -> it.status().state() != SyncState.COMPLETED)
-        .sorted(Comparator.comparing((WaitStatus it) -> endOf(it).orElse(Instant.MIN)).reversed())
+    return Stream.concat(
+            store.points().stream()
+                .filter(it -> it.status().state() != SyncState.COMPLETED)
+                .sorted(
+                    Comparator.comparing((WaitStatus it) -> endOf(it).orElse(Instant.MIN))
+                        .reversed()),
+            store.points().stream().flatMap(HeldUpAgents::passedWithoutSome))
         .toList();
+  }
+
+  /** The other agents may pass a barrier at which one agent has given up, even several times. */
+  private static Stream<WaitStatus> passedWithoutSome(WaitStatus point) {
+    if (point.status().state() != SyncState.COMPLETED || point.gather().isPresent()) {
+      return Stream.empty();
+    }
+    return Stream.concat(point.setbacks().stream(), Stream.of(point.status()))
+        .filter(it -> it.state() == SyncState.COMPLETED && !it.missing().isEmpty())
+        .map(it -> point.with(it, Optional.empty()));
   }
 
   private static Optional<Instant> endOf(WaitStatus point) {
@@ -84,6 +99,11 @@ public record HeldUpAgents(WaitStatus point, List<AgentEntry> agents, Set<String
     if (end == null) {
       // The others have not given up yet.
       return failure.origin() == FailureOrigin.GAVE_UP && point.missing().contains(failure.id());
+    } else if (point.status().state() == SyncState.COMPLETED) {
+      Instant start = point.status().startedAt().orElse(end);
+      return failure.origin() == FailureOrigin.GAVE_UP
+          && point.missing().contains(failure.id())
+          && failure.endedAt().filter(it -> !it.isBefore(start) && !it.isAfter(end)).isPresent();
     }
     boolean waited =
         point.waiting().contains(failure.id())
