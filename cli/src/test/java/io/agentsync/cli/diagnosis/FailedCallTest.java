@@ -8,6 +8,7 @@ import io.agentsync.SynchronizedAgent;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.internal.agent.ExecutionGroup;
 import io.agentsync.model.SyncOptions;
+import io.agentsync.model.SyncResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -170,6 +173,21 @@ class FailedCallTest {
     assertThat(sync.diagnoseSyncIssues("p").causes())
         .singleElement()
         .satisfies(it -> assertThat(it.agents()).containsExactly("bob"));
+  }
+
+  @Test
+  void anOutsiderThatComesAfterTheWithdrawal_blamesTheLossOnTheFailedAgent() throws Exception {
+    SyncOptions noGrace = SyncOptions.builder().lossGrace(Duration.ZERO).build();
+    List<Future<SyncResult>> outsider = new CopyOnWriteArrayList<>();
+    Work ann =
+        self -> {
+          SyncResult ended = self.syncWithAgents("p", TRIO).get();
+          outsider.add(sync.joinOrCreateSyncPoint("p", "cy", TRIO, noGrace));
+          after(() -> isWaiting("cy"), any -> ended.orThrow()).run(self);
+        };
+    execute(Map.of("ann", ann, "bob", after(() -> isWaiting("ann"), FailedCallTest::fail)));
+
+    assertThat(outsider.get(0).get().cause().orElseThrow().agents()).containsExactly("bob");
   }
 
   @Test

@@ -103,7 +103,8 @@ public final class GenerationMonitor {
   }
 
   /** Returns the record that ends the generation and, in a gather, those about single workers. */
-  public List<SyncRecord> dueRecords(Generation open, LocalOperations operations, Moment now) {
+  public List<SyncRecord> dueRecords(
+      SyncPoint point, Generation open, LocalOperations operations, Moment now) {
     if (open instanceof Gather gather) {
       Optional<Extend> renewal = renewal(gather, operations, now);
       if (renewal.isPresent()) {
@@ -125,7 +126,7 @@ public final class GenerationMonitor {
       return excuses;
     }
     SyncRecord end =
-        overdue != null ? overdue : earlyEnd((Barrier) open, operations, now).orElse(null);
+        overdue != null ? overdue : earlyEnd(point, (Barrier) open, operations, now).orElse(null);
     return end == null ? List.of() : List.of(end);
   }
 
@@ -200,7 +201,7 @@ public final class GenerationMonitor {
 
   /** Returns the record that ends a barrier after a reboot, a loss or a deadlock. */
   private Optional<? extends SyncRecord> earlyEnd(
-      Barrier open, LocalOperations operations, Moment now) {
+      SyncPoint point, Barrier open, LocalOperations operations, Moment now) {
     if (earlierBoots.left(open, now)) {
       return earlierBoots.end(open, ids.next(), now);
     }
@@ -221,7 +222,7 @@ public final class GenerationMonitor {
                   causes.ofEnd(
                       open,
                       now.wall(),
-                      fits.and(it -> explains(it, lost) || hasStopped(it, lost, open)))));
+                      fits.and(it -> explains(it, lost) || hasStopped(it, lost, point, open)))));
     }
     return failFast
         ? deadlock(open, now)
@@ -243,9 +244,13 @@ public final class GenerationMonitor {
             .anyMatch(lost.agents()::contains);
   }
 
-  /** Returns whether a cause is the failure after which {@code executeAll} stopped a lost agent. */
-  private static boolean hasStopped(RootCause cause, Lost lost, Barrier open) {
+  /**
+   * Returns whether a cause is the failure after which {@code executeAll} stopped a lost agent. If
+   * no other agent was waiting yet, that agent's withdrawal has ended the previous generation.
+   */
+  private static boolean hasStopped(RootCause cause, Lost lost, SyncPoint point, Barrier open) {
     return open.failedCall()
+        .or(() -> point.generation(open.number() - 1).flatMap(Generation::failedCall))
         .filter(it -> !Collections.disjoint(it.agents(), lost.agents()))
         .filter(it -> !Collections.disjoint(it.cause().agents(), cause.agents()))
         .isPresent();

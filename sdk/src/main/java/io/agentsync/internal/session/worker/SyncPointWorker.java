@@ -550,7 +550,8 @@ public final class SyncPointWorker {
       now = time.now();
       return;
     }
-    List<SyncRecord> due = open == null ? List.of() : monitor.dueRecords(open, operations, now);
+    List<SyncRecord> due =
+        open == null ? List.of() : monitor.dueRecords(journal.state(), open, operations, now);
     if (open != null && !due.isEmpty()) {
       journal.appendAndRead(due.stream().map(it -> outage.explain(it, open, now)).toList());
       now = time.now();
