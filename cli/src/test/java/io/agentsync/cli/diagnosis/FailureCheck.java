@@ -64,10 +64,26 @@ final class FailureCheck {
     List<ShownCause> shown = screen.get("causes").valueStream().map(ShownCause::of).toList();
     require(
         !screen.get("healthy").asBoolean()
-            && error.cause().filter(it -> shown.stream().anyMatch(it::isShownAs)).isPresent(),
+            && Stream.concat(error.cause().stream(), causesOfLaterWithdrawals(error.call()))
+                .anyMatch(it -> shown.stream().anyMatch(it::isShownAs)),
         "%s does not show %s, which %s got"
             .formatted(error.command(), error.cause(), error.call().agent.name),
         shown);
+  }
+
+  /**
+   * If the first failure of a group was at another sync point, its withdrawal here stores that
+   * cause in a newer generation (SP-21).
+   */
+  private Stream<ShownCause> causesOfLaterWithdrawals(Entry failed) {
+    boolean failedElsewhereFirst =
+        errors.stream()
+            .map(WaitError::call)
+            .filter(it -> it.agent.isInGroup() && it.left.isBefore(failed.left))
+            .anyMatch(it -> !it.barrier.syncId().equals(failed.barrier.syncId()));
+    return failedElsewhereFirst
+        ? callsAfter(failed).flatMap(it -> Stream.ofNullable(it.cause))
+        : Stream.empty();
   }
 
   /**

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Plays random programs whose truth is known. {@link ClaimCheck} compares the diagnosis with that
@@ -119,6 +120,13 @@ class GeneratedProgramsTest {
   @Test
   void aWaitThatIsGivenUpAfterAFailureUnderExecuteAllHasThatCause() throws Exception {
     assertThat(violation(350_080, RandomProgram::runsThatGiveUp)).isEmpty();
+  }
+
+  /** Each of these programs gives up or fails in a way that few others do. */
+  @ParameterizedTest
+  @ValueSource(longs = {114, 569, 410_026, 530_002, 540_148, 540_934, 540_966, 541_052, 541_181})
+  void aRareWayOfGivingUpIsExplained(long seed) throws Exception {
+    assertThat(violation(seed, RandomProgram::runsThatGiveUp)).isEmpty();
   }
 
   /** The small size is too small to meet each common fault in each style by chance. */

@@ -181,10 +181,15 @@ final class GivingUpCheck {
     advice.addAll(adviceIn(tool.run("registry").err().split("\n(?! )")));
     Set<String> others = new HashSet<>(Set.of(program.culprit()));
     agents.forEach(it -> others.add(it.name));
+    // An optional partner is never started.
+    ledger.allCalls().forEach(it -> others.addAll(it.barrier.team()));
     innocent.forEach(it -> others.remove(it.name));
     for (String step : advice) {
-      // This warns against singling an agent out.
-      Set<String> words = wordsOf(step.replaceAll("Restarted alone, [^.]*\\.", ""));
+      // Both warn against singling an agent out.
+      Set<String> words =
+          wordsOf(
+              step.replaceAll("Restarted alone, [^.]*\\.", "")
+                  .replaceAll("[^.]* did not succeed\\. Fix the cause of that wait", ""));
       require(
           innocent.stream().noneMatch(it -> words.contains(it.name))
               || !Collections.disjoint(words, others),

@@ -539,8 +539,9 @@ final class PlayedAgent {
       throw gaveUpBy == Way.CANCEL ? new Canceled() : e;
     } catch (TimeoutException e) {
       entry.timeout = e;
-      if (own == null) {
-        // Other agents may keep the process alive, and the arrival with it.
+      if (own == null || (cleaningUp && endedAt.isBefore(gaveUpAt))) {
+        // Other agents may keep the process alive, and the arrival with it. An execution withdraws
+        // its calls only at its first exception, and so not those of a cleanup after that.
         future.cancel(false);
       }
       throw e;
