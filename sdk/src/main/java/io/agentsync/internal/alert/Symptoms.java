@@ -55,10 +55,25 @@ public record Symptoms(
 
   /** A wait's words count only where the agent's own record is missing, as after a cleanup. */
   private boolean haveOtherErrorThan(Symptoms known) {
-    if (ownErrors.isEmpty() || known.ownErrors.isEmpty()) {
+    if (!quotedErrors.isEmpty() && (ownErrors.isEmpty() || known.ownErrors.isEmpty())) {
       return isOtherError(quotedErrors, known.quotedErrors);
     }
-    return isOtherError(ownErrors, known.ownErrors);
+    return haveOtherOwnErrorThan(known);
+  }
+
+  /**
+   * If only waits have shown the known errors, an agent's own record has to contain their quote.
+   */
+  private boolean haveOtherOwnErrorThan(Symptoms known) {
+    if (!known.ownErrors.isEmpty() || known.quotedErrors.isEmpty()) {
+      return isOtherError(ownErrors, known.ownErrors);
+    }
+    return ownErrors.stream().anyMatch(it -> !it.isEmpty() && !known.haveQuoted(it));
+  }
+
+  private boolean haveQuoted(String ownError) {
+    return quotedErrors.stream()
+        .anyMatch(it -> !it.isEmpty() && (ownError + " ").contains(it + " "));
   }
 
   boolean onlyHang() {
@@ -79,7 +94,7 @@ public record Symptoms(
         union(agents, other.agents),
         union(conditions, other.conditions),
         union(ownErrors, other.ownErrors),
-        isOtherError(other.ownErrors, ownErrors)
+        other.haveOtherOwnErrorThan(this)
             ? other.quotedErrors
             : union(quotedErrors, other.quotedErrors));
   }

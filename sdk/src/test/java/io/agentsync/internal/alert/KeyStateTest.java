@@ -47,6 +47,10 @@ class KeyStateTest {
           a hung agent is stopped    | 0 hung, 10 stopped, 20 stopped       | NEW NEW -
           a crashed agent hangs      | 0 dead, 10 hung                      | NEW NEW
           each error is new once     | 0 401, 10 503, 20 401                | NEW NEW -
+          a wait has quoted another error | 0 quoted-401, 10 503, 20 503, 30 quoted-503 | NEW NEW - -
+          a wait has quoted the same one  | 0 quoted-401, 10 401, 20 quoted-401         | NEW - -
+          a wait has quoted another code  | 0 quoted-40, 10 401                         | NEW NEW
+          it dies after a quoted error    | 0 quoted-401, 10 dead                       | NEW -
           it dies after its error    | 0 401, 10 dead                       | NEW -
           another agent is missing   | 0 a, 10 a+b, 20 b                    | NEW NEW -
           it fails every night       | 0 dead, 10 FIXED, 99 FIXED, 999 dead, 1009 FIXED | NEW RESOLVED - NEW RESOLVED
@@ -81,6 +85,7 @@ class KeyStateTest {
       textBlock =
           """
           it is back within a minute | 0 dead, 0 FIXED, 0 dead         | NEW - -
+          it is back with its own error | 0 quoted-401, 0 FIXED, 0 503 | NEW - NEW
           it then lasts a minute     | 0 dead, 0 FIXED, 0 dead, 1 dead | NEW - - NEW
           it is back after a minute  | 0 dead, 1 FIXED, 2 dead         | NEW RESOLVED NEW
           """)
@@ -125,11 +130,21 @@ class KeyStateTest {
               Severity.ERROR, agent(Condition.CRASHED, ""), Optional.of(now.minusSeconds(60)));
       case "stopped" ->
           new Present(Severity.WARNING, agent(Condition.MISSING, ""), Optional.of(now));
-      case "401", "503" -> new Present(Severity.ERROR, agent(Condition.CRASHED, word));
+      case "401", "503" ->
+          new Present(Severity.ERROR, agent(Condition.CRASHED, "exit code " + word));
+      case "quoted-40", "quoted-401", "quoted-503" ->
+          new Present(Severity.ERROR, crashed(word.replace("quoted-", "code ")));
       case "a", "b", "a+b" ->
           new Present(Severity.ERROR, Symptoms.blaming(Set.of(word.split("\\+", -1))));
       default -> Absent.valueOf(word);
     };
+  }
+
+  /** Returns what a wait shows of an agent that has no record of its own. */
+  private static Symptoms crashed(String quote) {
+    return Symptoms.of(
+        new Culprit(
+            new ScopedName("a", Scope.NONE), Condition.CRASHED, quote, false, Optional.empty()));
   }
 
   private static Symptoms agent(Condition condition, String error) {
