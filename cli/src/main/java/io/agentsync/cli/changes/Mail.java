@@ -7,12 +7,14 @@ import io.agentsync.internal.alert.Changes.AllClear;
 import io.agentsync.internal.alert.Changes.News;
 import io.agentsync.internal.alert.Changes.Standing;
 import io.agentsync.internal.alert.Memory.Reason;
+import io.agentsync.internal.alert.ProblemKey;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -25,13 +27,21 @@ final class Mail {
   /** Keeps an email from cron short enough to read at a glance. */
   private static final int MOST_LINES = 20;
 
+  /**
+   * One line, with what to count if there is no room for it.
+   *
+   * @param ended how many alarms it ends
+   * @param cutFirst whether it is an agent's all-clear, which must not displace a wait's
+   */
+  private record Line(String text, int changes, long ended, boolean cutFirst) {
+    Line(String text, int changes) {
+      this(text, changes, 0, false);
+    }
+  }
+
   private final String store;
   private final Scope checked;
-  private final List<String> lines = new ArrayList<>();
-
-  /** How many alarms each all-clear ends. Their lines come last. */
-  private final List<Long> ended = new ArrayList<>();
-
+  private final List<Line> lines = new ArrayList<>();
   private final Set<String> diagnoses = new LinkedHashSet<>();
   private final List<HealthProblem> agents = new ArrayList<>();
   private final Set<String> otherCommands = new LinkedHashSet<>();
@@ -43,8 +53,8 @@ final class Mail {
   }
 
   void add(Changes changes, MailLines words) {
+    words.lines(changes.news()).forEach(it -> lines.add(new Line(words.of(it), it.size())));
     for (News news : changes.news()) {
-      lines.add(words.of(news));
       HealthProblem problem = news.incident().problem();
       if (news.standing() != Standing.COUNTS) {
         pastCommands.add(words.words(news.incident()).command());
@@ -57,20 +67,21 @@ final class Mail {
       }
     }
     for (Reason each : changes.repeats()) {
-      lines.add(
+      String text =
           "Again (%s since the last report): %s"
-              .formatted(Phrases.count(each.repeats(), "time"), each.latest().text()));
+              .formatted(Phrases.count(each.repeats(), "time"), each.latest().text());
+      lines.add(new Line(text, 1));
       pastCommands.add(each.latest().command());
     }
     changes.unreadable().forEach(it -> addUnreadable(it.path() + ": " + it.reason()));
     for (AllClear each : changes.allClears()) {
-      lines.add(words.of(each));
-      ended.add(each.earlier() + 1);
+      boolean ofAgent = each.subject().kind() == ProblemKey.Kind.AGENT;
+      lines.add(new Line(words.of(each), 1, each.earlier() + 1, ofAgent));
     }
   }
 
   void addUnreadable(String sentence) {
-    lines.add("New: " + sentence);
+    lines.add(new Line("New: " + sentence, 1));
     otherCommands.add("doctor");
   }
 
@@ -84,10 +95,14 @@ final class Mail {
     List<String> steps = nextSteps();
     // The store and the number of further lines take one line each.
     int room = MOST_LINES - 2 - Math.max(1, steps.size());
-    lines.stream().limit(room).forEach(mail::add);
-    if (lines.size() > room) {
-      int more = lines.size() - room;
-      long alarms = ended.stream().skip(Math.max(0, ended.size() - more)).mapToLong(it -> it).sum();
+    List<Line> shown = new ArrayList<>(lines);
+    List<Line> cut =
+        lines.stream().sorted(Comparator.comparing(Line::cutFirst)).skip(room).toList();
+    cut.forEach(it -> shown.remove(shown.lastIndexOf(it)));
+    shown.forEach(it -> mail.add(it.text()));
+    if (!cut.isEmpty()) {
+      int more = cut.stream().mapToInt(Line::changes).sum();
+      long alarms = cut.stream().mapToLong(Line::ended).sum();
       String over = alarms > 0 ? ", with the all-clear for " + Phrases.count(alarms, "alarm") : "";
       mail.add("and %d more%s".formatted(more, over));
     }

@@ -2,7 +2,7 @@ package io.agentsync.cli.changes;
 
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.cli.render.stats.AgentAlarms;
-import io.agentsync.cli.render.stats.HealthRow;
+import io.agentsync.cli.render.stats.HeldUpProblems;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.internal.alert.Changes.AllClear;
@@ -23,6 +23,7 @@ import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -31,6 +32,7 @@ final class MailLines {
 
   private final CheckResult check;
   private final ShownNames names;
+  private final HeldUpProblems heldUp;
 
   private final Map<ProblemKey, WaitStatus> waits = new HashMap<>();
 
@@ -40,6 +42,7 @@ final class MailLines {
   MailLines(CheckResult check) {
     this.check = check;
     this.names = ShownNames.of(check.found().points());
+    this.heldUp = HeldUpProblems.of(check.verdict(), check.found());
     for (AgentEntry agent : check.registered()) {
       outcomes.put(
           ProblemKey.of(ProblemKey.Kind.AGENT, agent.name()),
@@ -93,13 +96,22 @@ final class MailLines {
                 Programs.standsForProgram(problem.id()) ? "" : problem.kind().noun() + " ",
                 problem.name());
     return new Words(
-        names.show(Text.of(subject, ": ", problem.message())).toString(),
+        names.show(Text.of(subject, ": ", heldUp.message(problem))).toString(),
         problem.kind() == Kind.AGENT
             ? AgentAlarms.command(problem, problem.scope())
             : "explain " + problem.id() + ScopeOption.of(problem.scope()));
   }
 
-  String of(News news) {
+  /** Returns the news of each line, in the order of the mail. */
+  List<List<News>> lines(List<News> news) {
+    return heldUp.lines(
+        news,
+        it -> it.incident().problem(),
+        it -> List.of(it.standing(), it.worse(), it.repeats()));
+  }
+
+  String of(List<News> line) {
+    News news = line.get(0);
     HealthProblem problem = news.incident().problem();
     String past =
         switch (news.standing()) {
@@ -112,8 +124,7 @@ final class MailLines {
                   .orElse(" (since retried or cleaned up), which no longer counts");
         };
     return (news.worse() ? "Worse: " : "New: ")
-        + HealthRow.of(problem, check.now()).sentence(names)
-        + HealthRow.errors(news.incident(), names)
+        + heldUp.sentence(line.stream().map(News::incident).toList(), names, check.now())
         + past
         + (news.repeats() > 0
             ? " (the latest of %d with this reason)".formatted(news.repeats() + 1)

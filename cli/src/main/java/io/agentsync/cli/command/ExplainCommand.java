@@ -17,6 +17,7 @@ import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.diagnose.StoryReport;
 import io.agentsync.cli.render.jobs.JobStoryReport;
 import io.agentsync.cli.render.jobs.StoryWords;
+import io.agentsync.cli.render.stats.HeldUpProblems;
 import io.agentsync.model.StoryLine;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
@@ -196,7 +197,8 @@ final class ExplainCommand extends Subcommand<ExitCode> {
                       StatsCommand.roles(synchronizer, timeline.statistics()),
                       progress,
                       gathers,
-                      health)
+                      health,
+                      health.map(it -> HeldUpProblems.of(it, survey)).orElse(HeldUpProblems.NONE))
                   .text());
       return call.messages().printProblems(timeline.statistics().problems());
     }

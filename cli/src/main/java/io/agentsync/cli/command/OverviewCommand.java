@@ -70,7 +70,7 @@ final class OverviewCommand extends Subcommand<ExitCode> {
               synchronizer,
               reports,
               reports.agents(),
-              survey.explanations(),
+              survey,
               call.forPeople()
                   ? Optional.of(reports.health().verdict(HealthCheck.usual(now), survey))
                   : Optional.empty(),

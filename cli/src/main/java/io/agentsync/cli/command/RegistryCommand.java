@@ -20,6 +20,7 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.AgentPlaces;
+import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.PastAgents;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
@@ -31,7 +32,6 @@ import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -204,7 +204,8 @@ final class RegistryCommand extends Subcommand<ExitCode> {
 
   /** Points to what has held up some of the agents, and returns the others. */
   private List<AgentEntry> adviseOnHeldUp(List<AgentEntry> agents, Optional<Survey> store) {
-    List<HeldUpAgents> groups = store.map(it -> HeldUpAgents.among(agents, it)).orElse(List.of());
+    List<HeldUpAgents> groups =
+        store.map(it -> HeldUpAgents.amongRegistered(agents, it)).orElse(List.of());
     for (HeldUpAgents group : groups.subList(0, Math.min(groups.size(), BusyStore.EXAMPLES))) {
       WaitStatus point = group.point();
       call.messages().printNote(group.advice());
@@ -212,9 +213,12 @@ final class RegistryCommand extends Subcommand<ExitCode> {
           .printNote(
               Text.of("  ", call.command(point.scope(), "diagnose", point.status().syncId())));
     }
-    List<AgentEntry> others = new ArrayList<>(agents);
-    groups.forEach(it -> others.removeAll(it.agents()));
-    return others;
+    Set<ScopedName> heldUp =
+        groups.stream()
+            .flatMap(it -> it.agents().stream())
+            .map(AgentTrouble::name)
+            .collect(Collectors.toSet());
+    return agents.stream().filter(it -> !heldUp.contains(it.name())).toList();
   }
 
   /** An agent under {@code Agents.executeAll} cannot be restarted alone. */

@@ -16,6 +16,7 @@ import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.stats.AgentAlarms;
 import io.agentsync.cli.render.stats.AgentRoles;
 import io.agentsync.cli.render.stats.HealthSummary;
+import io.agentsync.cli.render.stats.HeldUpProblems;
 import io.agentsync.cli.render.stats.NagiosLine;
 import io.agentsync.cli.render.stats.StatsReport;
 import io.agentsync.cli.text.ScopeOption;
@@ -181,19 +182,10 @@ final class StatsCommand extends Subcommand<Object> {
       Survey survey = diagnosis.map(Diagnoses::toSurvey).orElseGet(reports::survey);
       List<WaitStatus> points = survey.points();
       StatsReport report =
-          report(
-              synchronizer,
-              reports,
-              agents,
-              survey.explanations(),
-              verdict,
-              checks,
-              points,
-              since,
-              call);
+          report(synchronizer, reports, agents, survey, verdict, checks, points, since, call);
       List<HealthProblem> unhealthy = report.unhealthy().orElse(List.of());
       if (checks && call.quiet() && call.forPeople()) {
-        printUnhealthy(synchronizer.location(), unhealthy, points);
+        printUnhealthy(synchronizer.location(), unhealthy, report.heldUp(), points);
       } else {
         call.answers().print(report);
       }
@@ -249,7 +241,7 @@ final class StatsCommand extends Subcommand<Object> {
   }
 
   private void printUnhealthy(
-      String store, List<HealthProblem> unhealthy, List<WaitStatus> points) {
+      String store, List<HealthProblem> unhealthy, HeldUpProblems heldUp, List<WaitStatus> points) {
     List<String> steps = new ArrayList<>(AgentAlarms.commands(unhealthy, call.scope()));
     if (unhealthy.stream().anyMatch(it -> it.kind() != HealthProblem.Kind.AGENT)
         && !AgentAlarms.areMany(unhealthy)) {
@@ -264,7 +256,7 @@ final class StatsCommand extends Subcommand<Object> {
             .toList();
     ShownNames names = ShownNames.of(points);
     int room = MOST_LINES - 2 - steps.size() - advice.size();
-    HealthSummary summary = HealthSummary.of(unhealthy, room, call.now());
+    HealthSummary summary = HealthSummary.of(unhealthy, heldUp, room, call.now());
     summary.rows().forEach(each -> call.messages().printError(each.sentence(names)));
     if (summary.hidden() > 0) {
       call.messages().printError("and %d more".formatted(summary.hidden()));
@@ -285,17 +277,22 @@ final class StatsCommand extends Subcommand<Object> {
       Diagnoses diagnosis = reports.diagnoseAll();
       line =
           diagnosis.problems().isEmpty()
-              ? NagiosLine.of(
-                  verdict(synchronizer, reports, diagnosis).problems(),
-                  diagnosis.explanations(),
-                  missingStore(synchronizer, diagnosis),
-                  call.now())
+              ? nagiosLine(synchronizer, verdict(synchronizer, reports, diagnosis), diagnosis)
               : NagiosLine.unknown(diagnosis.problems().get(0).path() + " cannot be read");
     } catch (AgentSyncException | CommandException e) {
       line = NagiosLine.unknown(String.valueOf(e.getMessage()));
     }
     call.answers().write(TextEscaper.message(line.text()) + "\n");
     return line.code();
+  }
+
+  private NagiosLine nagiosLine(AgentSynchronizer synchronizer, Health verdict, Diagnoses found) {
+    return NagiosLine.of(
+        verdict.problems(),
+        HeldUpProblems.of(verdict, found.toSurvey()),
+        found.explanations(),
+        missingStore(synchronizer, found),
+        call.now());
   }
 
   private Optional<String> missingStore(AgentSynchronizer synchronizer, Diagnoses found) {
@@ -314,7 +311,7 @@ final class StatsCommand extends Subcommand<Object> {
       AgentSynchronizer synchronizer,
       Reports reports,
       Roster agents,
-      List<Explanation> causes,
+      Survey survey,
       Optional<Health> verdict,
       boolean checks,
       List<WaitStatus> points,
@@ -343,9 +340,10 @@ final class StatsCommand extends Subcommand<Object> {
         call.format() == Format.PROMETHEUS
             ? new ProgressReader(reports, call.now()).ofAgents(agents.agents())
             : ProgressMark.NONE,
-        Explanation.stillRelevant(causes, points),
+        Explanation.stillRelevant(survey.explanations(), points),
         List.copyOf(problems),
         verdict,
+        verdict.map(it -> HeldUpProblems.of(it, survey)).orElse(HeldUpProblems.NONE),
         checks,
         points,
         call.forPeople() && !(checks && call.quiet())

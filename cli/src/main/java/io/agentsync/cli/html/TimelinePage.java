@@ -3,7 +3,7 @@ package io.agentsync.cli.html;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.ShownAgents;
 import io.agentsync.cli.render.stats.AgentRoles;
-import io.agentsync.cli.render.stats.HealthRow;
+import io.agentsync.cli.render.stats.HeldUpProblems;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.FailedGeneration;
@@ -49,7 +49,8 @@ public record TimelinePage(
     AgentRoles roles,
     ProgressMark progress,
     List<WaitStatus> gathers,
-    Optional<Health> health) {
+    Optional<Health> health,
+    HeldUpProblems heldUp) {
 
   private static final int PROBLEMS_SHOWN = 3;
 
@@ -196,10 +197,10 @@ public record TimelinePage(
         "Problems of the store and the agents",
         "No cause of a wait describes these.",
         Html.folded(
-            health.map(Health::besidesCauses).orElse(List.of()),
+            heldUp.lines(health.map(Health::besidesCauses).orElse(List.of())),
             PROBLEMS_SHOWN,
             "problem",
-            it -> Html.of("<p>%s</p>", HealthRow.of(it, now).sentence(names()))));
+            it -> Html.of("<p>%s</p>", heldUp.row(it, now).sentence(names()))));
   }
 
   private Html problems() {

@@ -2,6 +2,7 @@ package io.agentsync.cli.live;
 
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.cli.render.stats.HealthRow;
+import io.agentsync.cli.render.stats.HeldUpProblems;
 import io.agentsync.internal.alert.Changes;
 import io.agentsync.internal.alert.Changes.News;
 import io.agentsync.internal.alert.Changes.Standing;
@@ -61,9 +62,13 @@ final class NewProblems {
     Changes changes = tracker.compare(check, any -> new Memory.Words("", ""));
     memory = tracker.memory();
     List<Notification> notifications = new ArrayList<>();
-    for (News news : changes.news()) {
+    HeldUpProblems heldUp =
+        changes.news().isEmpty()
+            ? HeldUpProblems.NONE
+            : HeldUpProblems.of(check.verdict(), check.found());
+    for (News news : heldUp.causesFirst(changes.news(), it -> it.incident().problem())) {
       if (news.standing() != Standing.FORGOTTEN) {
-        notifications.add(of(news.incident(), check.found(), names, news.keys(), check.now()));
+        notifications.add(of(news, check, names, heldUp));
       }
     }
     changes
@@ -96,10 +101,12 @@ final class NewProblems {
   }
 
   private static Notification of(
-      Incident incident, Survey survey, ShownNames names, Set<ProblemKey> keys, Instant now) {
+      News news, CheckResult check, ShownNames names, HeldUpProblems heldUp) {
+    Incident incident = news.incident();
     Explanation found = incident.problem().explanation().orElse(null);
     if (found == null) {
-      return withoutCause(incident, survey, names, keys, now);
+      String message = heldUp.sentence(List.of(incident), names, check.now());
+      return withoutCause(incident, check.found(), message, news.keys());
     }
     Cause cause = found.cause();
     return new Notification(
@@ -109,13 +116,12 @@ final class NewProblems {
         cause.agents(),
         cause.syncIds(),
         found.fix().map(found::remedy).map(Remedy::line).orElse(""),
-        keys);
+        news.keys());
   }
 
   private static Notification withoutCause(
-      Incident incident, Survey found, ShownNames names, Set<ProblemKey> keys, Instant now) {
+      Incident incident, Survey found, String message, Set<ProblemKey> keys) {
     HealthProblem problem = incident.problem();
-    String message = HealthRow.of(problem, now).sentence(names) + HealthRow.errors(incident, names);
     if (problem.kind() != HealthProblem.Kind.AGENT) {
       Set<String> ids = problem.kind() == HealthProblem.Kind.STORE ? Set.of() : problem.ids();
       return new Notification(

@@ -16,6 +16,8 @@ record MailLine(String word, String text, long at) {
   private static final Pattern EARLIER = Pattern.compile("also ends (\\d+) earlier alarm");
   private static final Pattern RETRY =
       Pattern.compile(" \\(the wait is being retried, and .*? still missing\\)");
+  private static final Pattern ALSO_HELD_UP =
+      Pattern.compile("that did not succeed \\(so did ([^;)]*)");
   private static final Pattern JOB = Pattern.compile("\\bjob ([\\w-]+)[):]");
 
   static List<MailLine> of(List<String> lines, long at) {
@@ -34,12 +36,18 @@ record MailLine(String word, String text, long at) {
 
   /** Returns how many alarms no all-clear has named or counted. */
   static long owedAllClears(List<MailLine> lines) {
-    long owed = lines.stream().filter(MailLine::opensAnAlarm).count();
+    long owed = lines.stream().filter(MailLine::opensAnAlarm).mapToLong(MailLine::alarms).sum();
     for (MailLine line : lines.stream().filter(MailLine::isAllClear).toList()) {
       Matcher earlier = EARLIER.matcher(line.text);
       owed -= earlier.find() ? Long.parseLong(earlier.group(1)) + 1 : 1;
     }
     return owed;
+  }
+
+  /** The agents that a wait has held up share a line, but each has an alarm of its own. */
+  private long alarms() {
+    Matcher others = ALSO_HELD_UP.matcher(text);
+    return others.find() ? 1 + others.group(1).split(", | and ", -1).length : 1;
   }
 
   boolean opensAnAlarm() {
@@ -84,7 +92,7 @@ record MailLine(String word, String text, long at) {
    */
   boolean blames(String agent) {
     if (isAboutAnAgent()) {
-      return text.matches("agent %1$s\\b.*|.*\\(so did [^)]*%1$s.*".formatted(agent));
+      return text.matches("agent %1$s\\b.*|.*\\(so did [^;)]*%1$s.*".formatted(agent));
     }
     return !isAboutAQuietTeam() && RETRY.matcher(text).replaceAll("").contains(agent);
   }

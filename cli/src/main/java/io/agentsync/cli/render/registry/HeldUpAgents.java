@@ -24,42 +24,48 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Agents that have failed after a wait that did not succeed. Restarting them would not help, so the
- * advice of {@code registry} points to what was holding them up.
+ * Agents that have failed after a wait that did not succeed. Restarting them would not help, so
+ * {@code registry} and the health check point to what was holding them up.
  *
  * @param culprits the other agents that were holding them up; in a deadlock, there are none
  */
-public record HeldUpAgents(WaitStatus point, List<AgentEntry> agents, Set<String> culprits) {
+public record HeldUpAgents(WaitStatus point, List<AgentTrouble> agents, Set<String> culprits) {
   /** A command that exits later than this after its wait has a reason of its own. */
   private static final Duration TO_EXIT = Duration.ofSeconds(30);
 
+  /** Groups those of some registered agents. */
+  public static List<HeldUpAgents> amongRegistered(List<AgentEntry> unhealthy, Survey store) {
+    Map<ScopedName, AgentTrouble> failures = failures(store);
+    return among(
+        unhealthy.stream().flatMap(it -> Stream.ofNullable(failures.get(it.name()))).toList(),
+        store);
+  }
+
   /** Groups such agents by their wait, the latest first. Those whose wait is gone are left out. */
-  public static List<HeldUpAgents> among(List<AgentEntry> unhealthy, Survey store) {
-    Map<ScopedName, AgentTrouble> failures = new HashMap<>();
-    store.agents().stream()
-        .filter(it -> it.origin() != FailureOrigin.OWN)
-        .forEach(it -> failures.put(it.name(), it));
-    List<AgentEntry> left = new ArrayList<>(unhealthy);
-    left.removeIf(it -> !failures.containsKey(it.name()));
+  public static List<HeldUpAgents> among(List<AgentTrouble> troubled, Survey store) {
+    Map<ScopedName, AgentTrouble> failures = failures(store);
+    List<AgentTrouble> left = new ArrayList<>(troubled);
+    left.removeIf(it -> it.origin() == FailureOrigin.OWN);
     List<HeldUpAgents> found = new ArrayList<>();
     for (WaitStatus point : left.isEmpty() ? List.<WaitStatus>of() : latestFirst(store)) {
-      List<AgentEntry> agents =
-          left.stream()
-              .filter(
-                  it ->
-                      Optional.ofNullable(failures.get(it.name()))
-                          .filter(failure -> follows(failure, point))
-                          .isPresent())
-              .toList();
+      List<AgentTrouble> agents = left.stream().filter(it -> follows(it, point)).toList();
       if (!agents.isEmpty()) {
         left.removeAll(agents);
         Set<String> culprits = new TreeSet<>(culpritsAt(point, store.explanations()));
-        agents.forEach(it -> culprits.remove(it.info().agentId()));
+        agents.forEach(it -> culprits.remove(it.id()));
         culprits.removeIf(it -> isOfAWait(failures.get(ScopedName.ofAgent(it, point.scope()))));
         found.add(new HeldUpAgents(point, agents, culprits));
       }
     }
     return found;
+  }
+
+  private static Map<ScopedName, AgentTrouble> failures(Survey store) {
+    Map<ScopedName, AgentTrouble> failures = new HashMap<>();
+    store.agents().stream()
+        .filter(it -> it.origin() != FailureOrigin.OWN)
+        .forEach(it -> failures.put(it.name(), it));
+    return failures;
   }
 
   private static boolean isOfAWait(@Nullable AgentTrouble failure) {

@@ -26,7 +26,8 @@ import java.util.stream.Collectors;
  *
  * @param causes why agents are waiting, or why their waits failed, the worst first
  */
-record CurrentProblems(Health health, List<Explanation> causes, Instant now) {
+record CurrentProblems(
+    Health health, HeldUpProblems heldUp, List<Explanation> causes, Instant now) {
 
   /** Leaves room for the figures on the first screen. */
   private static final int MOST_PROBLEMS = 5;
@@ -39,7 +40,8 @@ record CurrentProblems(Health health, List<Explanation> causes, Instant now) {
   }
 
   /**
-   * Lists the first few problems, with the failed waits last.
+   * Lists the first few problems, with the failed waits last, unless they have held up a listed
+   * agent.
    *
    * @param besidesFailedJobs whether the failures of jobs are only named, because the figures of
    *     the jobs describe them
@@ -139,7 +141,7 @@ record CurrentProblems(Health health, List<Explanation> causes, Instant now) {
       return List.of();
     }
     Table table = new Table("UNHEALTHY", "ID", "REASON");
-    HealthSummary summary = HealthSummary.of(problems, mostRows, now);
+    HealthSummary summary = HealthSummary.of(problems, heldUp, mostRows, now);
     for (HealthRow each : summary.rows()) {
       table.row(
           Table.cell(Tone.BAD, each.shownNoun()),

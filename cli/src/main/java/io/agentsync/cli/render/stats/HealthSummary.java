@@ -9,6 +9,7 @@ import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,14 +28,24 @@ public record HealthSummary(List<HealthRow> rows, int hidden) {
   private static final int MOST_LISTED = 20;
 
   /** Summarizes the problems in a limited number of rows, as an email needs. */
-  public static HealthSummary of(List<HealthProblem> problems, int mostRows, Instant now) {
-    List<List<HealthProblem>> groups =
-        (problems.size() <= MOST_LISTED ? each(problems) : groups(problems))
-            .limit(mostRows)
-            .toList();
-    return new HealthSummary(
-        groups.stream().map(group -> row(group, now)).toList(),
-        problems.size() - groups.stream().mapToInt(List::size).sum());
+  public static HealthSummary of(
+      List<HealthProblem> problems, HeldUpProblems heldUp, int mostRows, Instant now) {
+    // From here on, the first problem of a line stands for that line.
+    List<HealthProblem> firsts = new ArrayList<>();
+    IdentityHashMap<HealthProblem, List<HealthProblem>> lines = new IdentityHashMap<>();
+    for (List<HealthProblem> line : heldUp.lines(problems)) {
+      firsts.add(line.get(0));
+      lines.put(line.get(0), line);
+    }
+    List<HealthRow> rows = new ArrayList<>();
+    int hidden = problems.size();
+    for (List<HealthProblem> group :
+        (firsts.size() <= MOST_LISTED ? each(firsts) : groups(firsts)).limit(mostRows).toList()) {
+      List<List<HealthProblem>> shown = group.stream().map(lines::get).toList();
+      rows.add(row(group, heldUp.row(shown.get(0), now)));
+      hidden -= shown.stream().mapToInt(List::size).sum();
+    }
+    return new HealthSummary(rows, hidden);
   }
 
   /** Gives each problem a row, but the jobs that have failed for one reason share theirs. */
@@ -75,8 +86,7 @@ public record HealthSummary(List<HealthRow> rows, int hidden) {
     return List.copyOf(groups.values());
   }
 
-  private static HealthRow row(List<HealthProblem> group, Instant now) {
-    HealthRow latest = HealthRow.of(group.get(0), now);
+  private static HealthRow row(List<HealthProblem> group, HealthRow latest) {
     if (group.size() == 1) {
       return latest;
     }

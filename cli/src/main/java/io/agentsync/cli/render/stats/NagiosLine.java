@@ -29,16 +29,17 @@ public record NagiosLine(int code, String text) {
    */
   public static NagiosLine of(
       List<HealthProblem> unhealthy,
+      HeldUpProblems heldUp,
       List<Explanation> causes,
       Optional<String> missing,
       Instant now) {
     boolean critical = unhealthy.stream().anyMatch(each -> each.severity() == Severity.ERROR);
     int code = unhealthy.isEmpty() ? 0 : critical ? 2 : 1;
     String worst =
-        unhealthy.stream()
+        heldUp.causesFirst(unhealthy, it -> it).stream()
             .filter(each -> !critical || each.severity() == Severity.ERROR)
             .findFirst()
-            .map(each -> HealthRow.of(each, now).sentence())
+            .map(each -> heldUp.row(List.of(each), now).sentence())
             .or(() -> missing.map("no store at %s, so nothing was checked"::formatted))
             .orElse("no problems found");
     String more = unhealthy.size() > 1 ? " (and %d more)".formatted(unhealthy.size() - 1) : "";

@@ -55,6 +55,7 @@ public record StatsReport(
     List<Explanation> causes,
     List<Problem> problems,
     Optional<Health> health,
+    HeldUpProblems heldUp,
     boolean checked,
     List<WaitStatus> points,
     List<JobSummary> jobs,
@@ -94,7 +95,7 @@ public record StatsReport(
   }
 
   private CurrentProblems current() {
-    return new CurrentProblems(health.orElse(Health.HEALTHY), causes, now);
+    return new CurrentProblems(health.orElse(Health.HEALTHY), heldUp, causes, now);
   }
 
   private boolean isOfJobs() {
