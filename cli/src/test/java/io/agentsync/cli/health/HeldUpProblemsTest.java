@@ -145,6 +145,20 @@ class HeldUpProblemsTest {
         .contains("New: agent a: " + EXIT + "; no error is stored");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"stats --changes", "registry"})
+  void anAgentThatHasFailedBeforeTheWaitEndedIsNotHeldUp(String command) {
+    register("a");
+    output("arrive p --agent a --with a,b,slow --timeout 10s");
+    exit("a");
+    CompletableFuture<SyncResult> other =
+        sync.joinOrCreateSyncPoint("p", "b", Set.of("a", "b", "slow"), TIMEOUT);
+    time.advance(TIMEOUT);
+    other.join();
+
+    assertThat(output(command)).contains("no error is stored").doesNotContain("after a wait");
+  }
+
   @Test
   void requiredAgentsAreHeldUpToo() {
     timeOut("p", "slow", "a", "b").forEach(this::exit);

@@ -111,8 +111,10 @@ public record HeldUpAgents(WaitStatus point, List<AgentTrouble> agents, Set<Stri
           && point.missing().contains(failure.id())
           && failure.endedAt().filter(it -> !it.isBefore(start) && !it.isAfter(end)).isPresent();
     }
+    // A command that has exited while its arrival was still open has not seen the outcome.
+    boolean sawEnd = isOfAWait(failure) || failure.endedAt().filter(end::isAfter).isEmpty();
     boolean waited =
-        point.waiting().contains(failure.id())
+        (sawEnd && point.waiting().contains(failure.id()))
             || point.desertion().filter(it -> it.waited().containsKey(failure.id())).isPresent();
     return waited
         && !failure.since().isAfter(point.desertion().map(Desertion::endedAt).orElse(end))
