@@ -63,6 +63,10 @@ record ExpectedAlarms(Plot plot) {
     }
     plot.actors.forEach(
         (name, it) -> {
+          if (it.state == State.HUNG && mayBeInALoop(it)) {
+            // The agent has one alarm: about its hang if others are waiting, or else its loop.
+            return;
+          }
           boolean missed =
               (withOptions && plot.setting.requiresAlive())
                   || (plot.hasLasted(plot.waitingSince, MINUTE + MARGIN) && !it.leftArrival);
@@ -135,8 +139,7 @@ record ExpectedAlarms(Plot plot) {
     if (mayPauseUnusually(it)) {
       return true;
     }
-    if (recent(it.endings, 10 * MINUTE + MARGIN) >= 5
-        && (plot.setting.requiresAlive() || !it.crashes.isEmpty() || it.hadCrashedInJob)) {
+    if (mayBeInALoop(it)) {
       return true;
     }
     if (plot.firstArrival >= 0
@@ -154,6 +157,11 @@ record ExpectedAlarms(Plot plot) {
           (missed && (it.dismissed || plot.hasLasted(it.since, MINUTE - MARGIN)))
               || (it.state == State.STOPPED && KnownExceptions.stopIsFailure(plot.setting));
     };
+  }
+
+  private boolean mayBeInALoop(Actor it) {
+    return recent(it.endings, 10 * MINUTE + MARGIN) >= 5
+        && (plot.setting.requiresAlive() || !it.crashes.isEmpty() || it.hadCrashedInJob);
   }
 
   boolean hasCrashedRecently(Actor it) {
