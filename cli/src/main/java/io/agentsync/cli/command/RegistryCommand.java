@@ -17,6 +17,7 @@ import io.agentsync.cli.render.registry.HeldUpAgents;
 import io.agentsync.cli.render.registry.RegistryErrors;
 import io.agentsync.cli.render.registry.RegistryReport;
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.AgentPlaces;
@@ -33,6 +34,7 @@ import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -154,6 +156,7 @@ final class RegistryCommand extends Subcommand<ExitCode> {
       adviseOn(
           shown.stream().filter(it -> !selection.isOfLibrary(it)).toList(),
           past,
+          progress,
           Optional.ofNullable(found));
       adviseOnPrograms(selection);
       return call.messages().printProblems(survey.problems());
@@ -161,14 +164,18 @@ final class RegistryCommand extends Subcommand<ExitCode> {
   }
 
   /** Says what to do about the agents that {@code stats --check} reports. */
-  private void adviseOn(List<AgentEntry> agents, Set<ScopedName> past, Optional<Survey> store) {
+  private void adviseOn(
+      List<AgentEntry> agents,
+      Set<ScopedName> past,
+      ProgressMark progress,
+      Optional<Survey> store) {
     List<Team> teams = store.map(Survey::teams).orElse(List.of());
     List<AgentEntry> unhealthy = agents.stream().filter(HealthCheck::isUnhealthy).toList();
     // A few may be what the user is looking for, but no one restarts the agents of many old jobs.
     if (past.size() > BusyStore.EXAMPLES) {
       unhealthy = unhealthy.stream().filter(it -> !past.contains(it.name())).toList();
     }
-    unhealthy = adviseOnHeldUp(unhealthy, store);
+    unhealthy = adviseOnRecovered(adviseOnHeldUp(unhealthy, store), progress);
     List<AgentEntry> together = unhealthy.stream().filter(AgentEntry::together).toList();
     if (!together.isEmpty()) {
       adviseOnTheirProgram(together);
@@ -219,6 +226,34 @@ final class RegistryCommand extends Subcommand<ExitCode> {
             .map(AgentTrouble::name)
             .collect(Collectors.toSet());
     return agents.stream().filter(it -> !heldUp.contains(it.name())).toList();
+  }
+
+  /** Advises on the running agents that have arrived after an error, and returns the others. */
+  private List<AgentEntry> adviseOnRecovered(List<AgentEntry> agents, ProgressMark progress) {
+    Map<Boolean, List<AgentEntry>> split =
+        agents.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    it ->
+                        it.info().status() == AgentStatus.ERROR
+                            && it.info().liveness() == Liveness.ALIVE
+                            && !it.together()
+                            && progress.around(it).isActionOver(it.info())));
+    List<AgentEntry> running = split.getOrDefault(true, List.of());
+    if (!running.isEmpty()) {
+      ScopedName first = running.get(0).name();
+      String names = Phrases.some(running.stream().map(it -> it.name().label()).toList());
+      call.messages()
+          .printNote(
+              running.size() == 1
+                  ? "%s is still running. Unless it has recovered, fix the error and restart it. If it has, clear its status:"
+                      .formatted(names)
+                  : "%s are still running. Unless they have recovered, fix the errors and restart them. If one has, clear its status, for example:"
+                      .formatted(names));
+      call.messages()
+          .printNote(Text.of("  ", call.command(first.scope(), "status", first.id(), "ACTIVE")));
+    }
+    return split.getOrDefault(false, List.of());
   }
 
   /** An agent under {@code Agents.executeAll} cannot be restarted alone. */

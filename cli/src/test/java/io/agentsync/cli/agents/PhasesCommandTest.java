@@ -341,7 +341,7 @@ class PhasesCommandTest {
   void theConditionIsNotRecordedAsTheNextRound() {
     until("exit $AGENT_SYNC_ROUND", LOG);
 
-    assertThat(tool().run("diagnose").out()).contains("last action: --until after round 1");
+    assertThat(tool().run("diagnose").out()).contains("last reported: --until after round 1");
   }
 
   @Test

@@ -163,9 +163,26 @@ class KnownFactsTest {
     }
 
     @Test
-    void hasNoArrivalAfterItOnceItIsReportedAgain() {
+    void getsTheSameAdviceFromTheRegistry() {
       pass("first");
-      status("b", AgentStatus.ERROR, "upload refused");
+
+      assertThat(Tool.on(store).by(time).run("registry").err()).contains("status b ACTIVE");
+    }
+
+    @Test
+    void keepsItsArrivalAfterAHeartbeat() {
+      pass("first");
+      tool("heartbeat", "b");
+
+      assertThat(causeOfWait().evidence()).endsWith("since then");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"status b ERROR", "status b ERROR --action refused"})
+    void hasNoArrivalAfterItOnceItIsReportedAgain(String report) {
+      pass("first");
+      tool(report.split(" ", -1));
+      tick();
 
       assertThat(causeOfWait().evidence()).doesNotContain("since then");
     }
@@ -288,6 +305,7 @@ class KnownFactsTest {
       tool(repairs.get(0).command().stream().skip(3).toArray(String[]::new));
 
       assertThat(tool("list", "-o", "plain")).contains(SyncOutcome.ABORTED.name());
+      assertThat(sync.causes()).anyMatch(it -> it.evidence().equals("b has failed"));
     }
 
     @Test
@@ -321,6 +339,15 @@ class KnownFactsTest {
     }
   }
 
+  @Test
+  void aFailureExplainsNoDeadlockOfUnregisteredAgentsThatHaveNeverMet() {
+    tool("arrive", "p", "--agent", "b", "--with", "a", "--status", "failed");
+    tick();
+    var unused = sync.joinOrCreateSyncPoint("q", "b", TEAM);
+
+    assertThat(causeOfWait().message()).startsWith("a and b are waiting for each other");
+  }
+
   @Nested
   class AnAgentObject {
 
@@ -348,6 +375,18 @@ class KnownFactsTest {
       tick();
       create("b", sync);
       sync.beginAnew("a");
+
+      assertThat(causeOfTimeout(sync).evidence()).endsWith(CREATED);
+    }
+
+    @Test
+    void isNamedAfterAnEarlierExecution() {
+      TEAM.forEach(KnownFactsTest.this::start);
+      pass("p");
+      sync.registry().deregisterAgent("b");
+      tick();
+      restart("a");
+      create("b", sync);
 
       assertThat(causeOfTimeout(sync).evidence()).endsWith(CREATED);
     }

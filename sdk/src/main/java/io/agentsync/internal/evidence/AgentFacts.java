@@ -236,6 +236,11 @@ public final class AgentFacts implements Facts.Registry {
   }
 
   @Override
+  public Optional<Moment> lastStatus(String id) {
+    return history(id).lastStatus(Instant.MAX);
+  }
+
+  @Override
   public Optional<Instant> firstRegistration(String id) {
     return history(id).changes().stream().findFirst().map(it -> it.at().wall());
   }

@@ -17,6 +17,7 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Liveness;
+import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
 import java.time.Instant;
 import java.util.Collection;
@@ -106,6 +107,22 @@ final class AgentHistory {
   /** Returns when the agent was last registered; {@link Instant#MAX} if it never was. */
   Instant lastRegistration() {
     return last(Instant.MAX).map(held -> held.since().wall()).orElse(Instant.MAX);
+  }
+
+  /** Returns when the agent had last reported its status by a time, even if it only repeated it. */
+  Optional<Moment> lastStatus(Instant then) {
+    for (AgentState.Change change : changes.headMap(then, true).descendingMap().values()) {
+      Registration held = change.registration().orElse(null);
+      if (held == null) {
+        break;
+      } else if (!change.at().equals(held.lastSeen())) {
+        // Of the other records, each is also a sign of life.
+        return Optional.of(change.at());
+      } else if (!change.at().wall().isAfter(held.reported().at())) {
+        break;
+      }
+    }
+    return last(then).map(held -> held.reported().lastReport());
   }
 
   /**

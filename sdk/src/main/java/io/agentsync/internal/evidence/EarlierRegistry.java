@@ -60,6 +60,11 @@ record EarlierRegistry(AgentFacts now, Instant then, boolean deserted) implement
   }
 
   @Override
+  public Optional<Moment> lastStatus(String id) {
+    return now.history(id).lastStatus(then);
+  }
+
+  @Override
   public Optional<Instant> firstRegistration(String id) {
     return now.firstRegistration(id);
   }

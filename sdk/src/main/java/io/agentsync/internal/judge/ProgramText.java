@@ -25,7 +25,7 @@ public record ProgramText(Program program, List<JobWait> leftBehind) {
           + during().orElse("")
           + process
           + Programs.afterDeath(program.agent().deathsInARow())
-          + died.action().map("; last action: "::concat).orElse("");
+          + died.action().map("; last reported: "::concat).orElse("");
     }
     return thrown()
         .map(it -> "threw " + it.error())

@@ -122,10 +122,16 @@ public sealed interface Action {
   }
 
   /** Ending the wait as failed. */
-  record Abort(Target target) implements Repair {
+  record Abort(Target target, Optional<String> reason) implements Repair {
+    public Abort(Target target) {
+      this(target, Optional.empty());
+    }
+
     @Override
     public List<String> command() {
-      return words(target.scope(), "abort", target.id());
+      return reason.isPresent()
+          ? words(target.scope(), "abort", target.id(), "--reason", reason.get())
+          : words(target.scope(), "abort", target.id());
     }
   }
 

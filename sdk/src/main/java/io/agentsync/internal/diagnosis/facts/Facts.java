@@ -106,6 +106,11 @@ public record Facts(
       return Optional.empty();
     }
 
+    /** Returns when an agent has last reported its status. */
+    default Optional<Moment> lastStatus(String id) {
+      return Optional.empty();
+    }
+
     default Optional<Instant> firstRegistration(String id) {
       return Optional.empty();
     }

@@ -19,7 +19,6 @@ import io.agentsync.internal.diagnosis.text.OtherAgentsText;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.ReportedProgress;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
@@ -115,8 +114,8 @@ final class EndedAgentRules {
     if (detail.rootException().isPresent()) {
       return Optional.empty();
     }
-    return agent
-        .arrivalsAfter(ReportedProgress::lastReport)
+    return agent.at().registry().lastStatus(agent.id()).stream()
+        .flatMap(agent::arrivalsAfter)
         .filter(seen -> seen.workerOf().isEmpty())
         .findFirst()
         .filter(seen -> !seen.reportsFailureOf(agent.id()))

@@ -246,14 +246,25 @@ public record LoopRules(LastSeenIndex lastSeenIndex, Instant horizon) {
     return Optional.empty();
   }
 
-  /** Returns whether a waiting agent has neither started nor met the failed agent since. */
+  /**
+   * Returns whether a waiting agent has neither started nor met the failed agent since. Without a
+   * registration, only an earlier meeting shows that it was running.
+   */
   private boolean isInSameAttempt(String waiter, Arrive failed, Facts at) {
     Instant reported = failed.at().wall();
     return Present.isFromTheStartOf(waiter, reported, at)
+        && (at.agent(waiter).isPresent()
+            || lastSeenIndex
+                .upTo(waiter, reported)
+                .anyMatch(it -> hasPassedWith(failed.agent(), it)))
         && lastSeenIndex
             .upTo(failed.agent(), horizon)
             .takeWhile(seen -> seen.at().isAfter(reported))
-            .noneMatch(seen -> seen.hasPassed() && seen.sessions().containsKey(waiter));
+            .noneMatch(seen -> hasPassedWith(waiter, seen));
+  }
+
+  private static boolean hasPassedWith(String partner, LastSeen seen) {
+    return seen.hasPassed() && seen.sessions().containsKey(partner);
   }
 
   private boolean wasRestarted(String agent, List<Facts> cycle) {

@@ -10,7 +10,6 @@ import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.ReportedProgress;
 import io.agentsync.internal.syncpoint.FailedCall;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
@@ -23,7 +22,6 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -140,17 +138,15 @@ record MissingAgent(
   LastSign sign(AgentInfo info) {
     boolean over =
         info.lastAction().isPresent()
-            && arrivalsAfter(ReportedProgress::lastAction).findAny().isPresent();
+            && at.registry().registration(id).stream()
+                .flatMap(it -> arrivalsAfter(it.reported().lastAction()))
+                .findAny()
+                .isPresent();
     return over ? LastSign.of(info).afterAnArrival() : LastSign.of(info);
   }
 
   /** Returns where the agent has arrived after one of its reports, the latest place first. */
-  Stream<LastSeen> arrivalsAfter(Function<ReportedProgress, Moment> report) {
-    Moment reported =
-        at.registry().registration(id).map(Registration::reported).map(report).orElse(null);
-    if (reported == null) {
-      return Stream.empty();
-    }
+  Stream<LastSeen> arrivalsAfter(Moment reported) {
     // A report and an arrival may share a millisecond, so only the monotonic clock orders them.
     return lastSeenIndex
         .upTo(id, horizon)

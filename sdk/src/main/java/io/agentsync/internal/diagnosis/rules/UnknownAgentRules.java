@@ -250,6 +250,7 @@ public final class UnknownAgentRules {
     LastProcess last = own.work().lastProcess();
     boolean unseen =
         own instanceof NeverSeen
+            || (own instanceof Left left && left.how() == Left.How.FINISHED)
             || (own instanceof RunningAgent
                 && agent.registered().isEmpty()
                 && (agent.past().lastSeen().isEmpty()

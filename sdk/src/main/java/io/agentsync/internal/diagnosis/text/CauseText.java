@@ -168,10 +168,15 @@ public record CauseText(
         || cause.agents().isEmpty()) {
       return next;
     }
+    // The cause of a wait that has ended does not show whether the agent is still running.
+    Text recovered =
+        Text.format(
+            "If %s %s%s recovered",
+            one() ? agents() : "they", over() ? are() + " still running and " : "", have());
     Text clear =
         one()
-            ? Text.format("If %s has recovered, clear its status:", agents())
-            : Text.format("If they have recovered, clear each status, as for %s:", first());
+            ? Text.of(recovered, ", clear its status:")
+            : Text.format("%s, clear each status, as for %s:", recovered, first());
     return new Advice(clear, new Action.ClearError(scope, cause.agents().iterator().next()))
         .after(next.text());
   }
@@ -438,7 +443,7 @@ public record CauseText(
 
   Text lastAction() {
     return Text.of(
-        say("; last action: %s", cause.reason().sign().currentAction()),
+        say("; last reported: %s", cause.reason().sign().currentAction()),
         earlierAction(),
         cause
             .reason()

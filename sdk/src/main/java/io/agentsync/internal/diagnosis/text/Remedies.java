@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -201,8 +202,10 @@ public final class Remedies {
                       List.of(points.apply(((OutOfStep) cause.cause().reason()).syncId()))));
       case REPEAT_PHASE -> List.of(repeatPhase(((RepeatedPhase) cause.cause().reason()).phase()));
       case PASS_ON_FAILURE -> {
-        String syncId = ((MissedFailure) cause.cause().reason()).syncId();
-        yield overdue(syncId) ? List.of() : List.of(passOnFailure("To", syncId));
+        MissedFailure missed = (MissedFailure) cause.cause().reason();
+        yield overdue(missed.syncId())
+            ? List.of()
+            : List.of(passOnFailure("To", missed.reporter(), missed.syncId()));
       }
       case ABORT_ONE_SPELLING -> unlessOverdue(cause, where, () -> abortOneSpelling(cause, where));
     };
@@ -214,19 +217,19 @@ public final class Remedies {
       String syncId = failed.sign().point().orElse("");
       if (where.syncIds().contains(syncId)
           && where.agents().stream().anyMatch(points.apply(syncId)::isAtWork)) {
-        return List.of(passOnFailure("Or, to", syncId));
+        return List.of(passOnFailure("Or, to", where.agents().iterator().next(), syncId));
       }
     }
     return isOnlySlow(cause, where) ? extendOrContinue(where) : without(where);
   }
 
-  private Advice passOnFailure(String to, String syncId) {
+  private Advice passOnFailure(String to, String reporter, String syncId) {
     Facts point = points.apply(syncId);
     return new Advice(
         Text.format(
             "%s pass the failure on to %s, abort the wait at %s:",
             to, Text.agents(point.status().arrived()), syncId),
-        new Action.Abort(target(point)));
+        new Action.Abort(target(point), Optional.of(reporter + " has failed")));
   }
 
   /** After the deadline, any repair but an extension would find the generation timed out. */

@@ -170,7 +170,7 @@ record RunningAgentText(CauseText text) {
             text.first(),
             reason.generations(),
             progress().evidence(),
-            text.say("; last action: %s", reason.sign().currentAction())),
+            text.say("; last reported: %s", reason.sign().currentAction())),
         reason.work().activity() != Activity.UNKNOWN
             ? progress()
                 .advice(

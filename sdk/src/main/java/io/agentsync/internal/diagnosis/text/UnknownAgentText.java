@@ -76,7 +76,7 @@ record UnknownAgentText(CauseText text) {
             : "%s not %s".formatted(text.givenUp() ? "had" : text.have(), text.kind().arrived());
     return new Wording(
         text.headline(text.wereCreatedByWaiter() + ", but " + missing),
-        howAgentsAreSeen(reason),
+        Text.of("nothing else is known, because ", howAgentsAreSeen(reason)),
         Text.format(
             "If %s %s in that process, check whether %s started, and look for a hang in a thread dump. Otherwise, start %s with this store",
             text.agents(),

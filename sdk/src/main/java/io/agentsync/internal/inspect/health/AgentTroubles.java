@@ -75,7 +75,8 @@ final class AgentTroubles {
     }
     if (action.flatMap(StoredReasons::exitCode).isPresent()) {
       // Unlike an exception, an exit code does not say where it happened.
-      message += agent.latest().actionBeforeError().map(" (last action: %s)"::formatted).orElse("");
+      message +=
+          agent.latest().actionBeforeError().map(" (last reported: %s)"::formatted).orElse("");
     }
     FailureOrigin origin =
         action.flatMap(StoredReasons::exitCode).isPresent()
