@@ -113,11 +113,22 @@ class SpareAgentTest extends BlameTestBase {
   }
 
   @Test
-  void theAdvicePointsToTheAgentThatIsMissingAtTheOtherSyncPoint() {
+  void whatHoldsUpAnAgentIsNotTheCauseIfThatAgentWouldNotHaveBeenEnough() {
+    start("d");
+    waits("b", "q", "x");
+    sync.arrive(
+        "p", "a", Set.of("b", "c", "d"), SyncOptions.builder().timeout(TIMEOUT).quorum(3).build());
+    exit("x", 1);
+
+    assertThat(causeOfTimeout().agents()).doesNotContain("x");
+  }
+
+  @Test
+  void inACycleTheAdviceIsAboutTheOrderOfTheWaits() {
     waits("b", "q", "a");
     aWaitsForEither(true);
 
     assertThat(advice(causeOfTimeout()))
-        .startsWith("If the wait at q was holding up b, check a first.");
+        .startsWith("If the wait at q was holding up b, check the order of the waits, also in a.");
   }
 }

@@ -31,6 +31,7 @@ import io.agentsync.internal.syncpoint.CauseFacts.Wait;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -70,7 +71,11 @@ final class ClaimCheck {
   List<String> faultsOf(RootCauses diagnosis) {
     List<Root> shown = diagnosis.rated();
     shown.forEach(root -> checkFacts(root.cause()));
-    diagnosis.all().forEach(it -> checkHeadline(it.cause().message()));
+    // An agent's own error stays as it is, and may quote the cause of an earlier wait.
+    diagnosis.all().stream()
+        .map(Explanation::cause)
+        .filter(it -> it.kind() != CauseKind.FAILED && it.kind() != CauseKind.DIED)
+        .forEach(it -> checkHeadline(it.message()));
     for (SyncStatus wait : waits) {
       Optional<RootCause> stored =
           diagnosis.ofFailure(wait.syncId()).map(StoredReasons::write).map(StoredReasons::read);

@@ -339,6 +339,19 @@ class GivenUpWaitTest {
     assertThat(run("registry").err()).contains("deregister ann").doesNotContain("diagnose p");
   }
 
+  @Test
+  void norIsABarrierThatTheAgentHasNeverReached() {
+    CompletableFuture<SyncResult> bob =
+        sync.joinOrCreateSyncPoint(
+            "daily", "bob", TRIO, SyncOptions.builder().timeout(TIMEOUT).atLeast(1).build());
+    annEndsWithTheTimeout(PAIR);
+    sync.cleanupSyncPoint("p");
+    time.advance(TIMEOUT);
+    bob.join().orThrow();
+
+    assertThat(run("registry").err()).doesNotContain("diagnose daily");
+  }
+
   private CompletableFuture<SyncResult> waitWithAMinimumOfOne(String agent) {
     return sync.joinOrCreateSyncPoint(
         "p", agent, TRIO, SyncOptions.builder().timeout(TIMEOUT).atLeast(1).build());

@@ -136,6 +136,39 @@ class HeldUpProblemsTest {
   }
 
   @Test
+  void anotherExitCodeKeepsThePointerToTheLog() {
+    timeOut("p", "slow", "a");
+    exit("a", 28, ErrorDetail.STDERR_NOT_KEPT);
+
+    assertThat(output("stats --changes")).contains("exit code 28; no error is stored");
+  }
+
+  @Test
+  void theCauseComesFirstIfTheSlowAgentHasTimedOutToo() {
+    timeOut("p", "slow", "a", "b").forEach(this::exit);
+    time.advance(Duration.ofSeconds(1));
+    CompletableFuture<SyncResult> late =
+        sync.joinOrCreateSyncPoint("p", "slow", Set.of("a", "b", "slow"), TIMEOUT);
+    time.advance(TIMEOUT);
+    late.join();
+
+    assertThat(subjects("stats")).containsExactly("p", "a");
+  }
+
+  @Test
+  void theAgentsInADeadlockAreNotToldToCheckEachOther() {
+    Set<String> team = Set.of("a", "b");
+    team.forEach(this::register);
+    List<CompletableFuture<SyncResult>> waits =
+        team.stream().map(it -> sync.joinOrCreateSyncPoint("at-" + it, it, team, TIMEOUT)).toList();
+    time.advance(TIMEOUT);
+    waits.forEach(CompletableFuture::join);
+    team.forEach(this::exit);
+
+    assertThat(output("stats --changes")).contains("after a wait").doesNotContain(" first)");
+  }
+
+  @Test
   void anAgentThatFailsLongAfterTheWaitIsNotHeldUp() {
     timeOut("p", "slow", "a");
     time.advance(Duration.ofSeconds(31));

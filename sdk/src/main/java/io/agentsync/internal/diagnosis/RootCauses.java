@@ -174,9 +174,13 @@ public final class RootCauses {
     List<WaitRoot> blockers = new ArrayList<>(analysis.blockersBehind(syncId));
     Set<String> explained = new HashSet<>();
     blockers.forEach(it -> explained.addAll(involved(it)));
-    at.status().missing().stream()
-        .filter(it -> !explained.contains(it))
-        .forEach(it -> blockers.add(missingAt(at.status(), it)));
+    List<String> rest =
+        at.status().missing().stream().filter(it -> !explained.contains(it)).toList();
+    if (rest.size() > at.waiting().orElseThrow().spare()) {
+      // The agents that were held up would not have been enough.
+      return own;
+    }
+    rest.forEach(it -> blockers.add(missingAt(at.status(), it)));
     return explain(blockers, analysis, true).stream().sorted(WORST_FIRST).toList();
   }
 

@@ -31,6 +31,7 @@ import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
+import io.agentsync.model.report.WaitStatus.Withdrawal;
 import io.agentsync.model.text.GatherWords;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
@@ -246,7 +247,22 @@ public record Subject(
         deserted
             .or(() -> newest)
             .flatMap(it -> Desertions.of(name.id(), scope(), it))
-            .map(it -> it.to(audience)));
+            .map(it -> it.to(audience)),
+        withdrawals());
+  }
+
+  private Map<String, Withdrawal> withdrawals() {
+    Map<String, Withdrawal> found = new HashMap<>();
+    seen.forEach(
+        (agent, last) -> {
+          if (last.generation().orElse(null) instanceof Barrier barrier
+              && (barrier.open() || barrier.completed())
+              && barrier.withdrawalOf(agent).isPresent()
+              && !barrier.waiting().contains(agent)) {
+            found.put(agent, new Withdrawal(last.at(), barrier.notComeBy(last.at())));
+          }
+        });
+    return found;
   }
 
   private List<Moment> startAndLastChange() {

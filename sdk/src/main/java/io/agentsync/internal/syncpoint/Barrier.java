@@ -20,6 +20,7 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.text.Text;
 import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -328,6 +329,17 @@ public final class Barrier extends Generation {
   @Override
   public Optional<Moment> left(String agent) {
     return withdrawalOf(agent).map(Withdrawal::at);
+  }
+
+  /** Returns the required agents that had not come by a time, not even to give up again. */
+  public Set<String> notComeBy(Instant time) {
+    Set<String> absent = new TreeSet<>(spec.required());
+    claims().stream()
+        .filter(it -> !it.at().wall().isAfter(time))
+        .forEach(it -> absent.remove(it.agent()));
+    absent.removeIf(
+        it -> withdrawalOf(it).filter(own -> !own.arrived().wall().isAfter(time)).isPresent());
+    return absent;
   }
 
   /** What is kept of an arrival that its caller has taken back. */

@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param leftBehind for a job's program, the waits whose problems are only part of its failure,
  *     each with the number of its generation
  * @param origin whether its exception, if it has thrown one, comes from one of its waits
+ * @param exitCode the code with which its command has failed
  */
 public record AgentTrouble(
     String id,
@@ -40,7 +41,8 @@ public record AgentTrouble(
     boolean messageHasClue,
     String reason,
     Map<String, Long> leftBehind,
-    FailureOrigin origin) {
+    FailureOrigin origin,
+    Optional<Long> exitCode) {
 
   /** Says whether the trouble matters. */
   public enum Concern {
@@ -97,6 +99,7 @@ public record AgentTrouble(
         messageHasClue,
         reason,
         Map.of(stage, wait.decisiveGeneration()),
-        origin);
+        origin,
+        exitCode);
   }
 }

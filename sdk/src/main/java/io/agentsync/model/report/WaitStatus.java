@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -29,6 +30,8 @@ import java.util.Set;
  * @param sleeps the machine's sleep since the start of the wait, and since its last change
  * @param desertion present if everyone has given up in the newest generation, which may be later
  *     than {@code status}
+ * @param withdrawals the agents whose last act here was to give up in a generation that is still
+ *     open, or has completed
  */
 public record WaitStatus(
     SyncStatus status,
@@ -44,7 +47,15 @@ public record WaitStatus(
     Optional<PhaseStatus> phase,
     Optional<Team> team,
     Sleeps sleeps,
-    Optional<Desertion> desertion) {
+    Optional<Desertion> desertion,
+    Map<String, Withdrawal> withdrawals) {
+
+  /**
+   * An agent's withdrawal from a generation in which other agents kept waiting.
+   *
+   * @param awaited the agents that had not come by then
+   */
+  public record Withdrawal(Instant at, Set<String> awaited) {}
 
   /** Returns the time from which to measure how long the wait has lasted. */
   public Optional<Instant> countsFrom() {
@@ -66,7 +77,8 @@ public record WaitStatus(
         Optional.of(asPhase),
         Optional.of(its),
         sleeps,
-        desertion);
+        desertion,
+        withdrawals);
   }
 
   /** Returns the same wait, whose team knows which of its members have crashed. */
@@ -103,7 +115,8 @@ public record WaitStatus(
         phase,
         team,
         sleeps,
-        desertion);
+        desertion,
+        withdrawals);
   }
 
   public WaitStatus(
@@ -126,7 +139,8 @@ public record WaitStatus(
         Optional.empty(),
         Optional.empty(),
         Sleeps.NONE,
-        Optional.empty());
+        Optional.empty(),
+        Map.of());
   }
 
   /** Says whether anyone still needs the agents that are missing. */
@@ -171,7 +185,8 @@ public record WaitStatus(
         phase,
         team,
         sleeps,
-        desertion);
+        desertion,
+        withdrawals);
   }
 
   /** Returns the wait in its newest generation, even if that is deserted (SP-6). */
@@ -197,7 +212,8 @@ public record WaitStatus(
         phase,
         team,
         sleeps,
-        desertion);
+        desertion,
+        withdrawals);
   }
 
   /** Returns the desertion of the generation that {@code status} describes. */

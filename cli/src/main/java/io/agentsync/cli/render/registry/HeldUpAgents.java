@@ -1,5 +1,6 @@
 package io.agentsync.cli.render.registry;
 
+import io.agentsync.model.Cause;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.AgentTrouble;
@@ -9,6 +10,7 @@ import io.agentsync.model.report.FailureOrigin;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.report.WaitStatus.Withdrawal;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +54,7 @@ public record HeldUpAgents(WaitStatus point, List<AgentTrouble> agents, Set<Stri
       List<AgentTrouble> agents = left.stream().filter(it -> follows(it, point)).toList();
       if (!agents.isEmpty()) {
         left.removeAll(agents);
-        Set<String> culprits = new TreeSet<>(culpritsAt(point, store.explanations()));
+        Set<String> culprits = new TreeSet<>(culpritsAt(point, agents, store.explanations()));
         agents.forEach(it -> culprits.remove(it.id()));
         culprits.removeIf(it -> isOfAWait(failures.get(ScopedName.ofAgent(it, point.scope()))));
         found.add(new HeldUpAgents(point, agents, culprits));
@@ -73,24 +76,28 @@ public record HeldUpAgents(WaitStatus point, List<AgentTrouble> agents, Set<Stri
   }
 
   private static List<WaitStatus> latestFirst(Survey store) {
-    return Stream.concat(
-            store.points().stream()
-                .filter(it -> it.status().state() != SyncState.COMPLETED)
-                .sorted(
-                    Comparator.comparing((WaitStatus it) -> endOf(it).orElse(Instant.MIN))
-                        .reversed()),
-            store.points().stream().flatMap(HeldUpAgents::passedWithoutSome))
+    return store.points().stream()
+        .flatMap(it -> Stream.concat(Stream.of(it), earlierFailures(it)))
+        .filter(it -> !isCompleted(it) || !it.withdrawals().isEmpty())
+        .sorted(
+            Comparator.comparing(HeldUpAgents::isCompleted)
+                .thenComparing(it -> endOf(it).orElse(Instant.MIN), Comparator.reverseOrder()))
         .toList();
   }
 
-  /** The other agents may pass a barrier at which one agent has given up, even several times. */
-  private static Stream<WaitStatus> passedWithoutSome(WaitStatus point) {
-    if (point.status().state() != SyncState.COMPLETED || point.gather().isPresent()) {
+  /** An agent that comes too late opens another generation, and fails there. */
+  private static Stream<WaitStatus> earlierFailures(WaitStatus point) {
+    if (point.status().state() != SyncState.ERROR) {
       return Stream.empty();
     }
-    return Stream.concat(point.setbacks().stream(), Stream.of(point.status()))
-        .filter(it -> it.state() == SyncState.COMPLETED && !it.missing().isEmpty())
-        .map(it -> point.with(it, Optional.empty()));
+    return point.setbacks().stream()
+        .filter(
+            it -> it.state() == SyncState.ERROR && it.generation() < point.status().generation())
+        .map(it -> new WaitStatus(it, Optional.empty(), point.scope(), point.standing(), Set.of()));
+  }
+
+  private static boolean isCompleted(WaitStatus point) {
+    return point.status().state() == SyncState.COMPLETED;
   }
 
   private static Optional<Instant> endOf(WaitStatus point) {
@@ -102,17 +109,17 @@ public record HeldUpAgents(WaitStatus point, List<AgentTrouble> agents, Set<Stri
       return false;
     }
     Instant end = endOf(point).orElse(null);
-    if (end == null) {
-      // The others have not given up yet.
-      return failure.origin() == FailureOrigin.GAVE_UP && point.missing().contains(failure.id());
-    } else if (point.status().state() == SyncState.COMPLETED) {
-      Instant start = point.status().startedAt().orElse(end);
+    if (end == null || isCompleted(point)) {
+      // The others have not given up.
+      Withdrawal own = point.withdrawals().get(failure.id());
       return failure.origin() == FailureOrigin.GAVE_UP
-          && point.missing().contains(failure.id())
-          && failure.endedAt().filter(it -> !it.isBefore(start) && !it.isAfter(end)).isPresent();
+          && own != null
+          && !failure.since().isAfter(own.at());
     }
-    // A command that has exited while its arrival was still open has not seen the outcome.
-    boolean sawEnd = isOfAWait(failure) || failure.endedAt().filter(end::isAfter).isEmpty();
+    // An agent that has ended while its arrival was still open has not seen the outcome.
+    boolean sawEnd =
+        failure.origin() == FailureOrigin.GAVE_UP
+            || failure.endedAt().filter(end::isAfter).isEmpty();
     boolean waited =
         (sawEnd && point.waiting().contains(failure.id()))
             || point.desertion().filter(it -> it.waited().containsKey(failure.id())).isPresent();
@@ -121,14 +128,27 @@ public record HeldUpAgents(WaitStatus point, List<AgentTrouble> agents, Set<Stri
         && (isOfAWait(failure) || failure.endedAt().filter(end.plus(TO_EXIT)::isAfter).isPresent());
   }
 
-  private static Set<String> culpritsAt(WaitStatus point, List<Explanation> causes) {
-    return causes.stream()
-        .filter(it -> it.isFailure() && it.concerns(point))
-        .findFirst()
-        .or(() -> point.desertion().flatMap(Desertion::cause))
-        .map(it -> it.cause().agents())
-        .or(() -> point.desertion().map(Desertion::neverArrived))
-        .orElse(point.missing());
+  private static Set<String> culpritsAt(
+      WaitStatus point, List<AgentTrouble> agents, List<Explanation> causes) {
+    if (isCompleted(point)) {
+      return agents.stream()
+          .flatMap(it -> Stream.ofNullable(point.withdrawals().get(it.id())))
+          .flatMap(it -> it.awaited().stream())
+          .collect(Collectors.toSet());
+    }
+    Cause cause =
+        causes.stream()
+            .filter(it -> it.isFailure() && it.concerns(point))
+            .findFirst()
+            .or(() -> point.desertion().flatMap(Desertion::cause))
+            .map(Explanation::cause)
+            .orElse(null);
+    if (cause == null) {
+      return point.desertion().map(Desertion::neverArrived).orElse(point.missing());
+    }
+    boolean inCycle =
+        cause.circular() && agents.stream().anyMatch(it -> cause.agents().contains(it.id()));
+    return inCycle ? Set.of() : cause.agents();
   }
 
   /** Returns the advice, which leads up to the command that diagnoses their wait. */

@@ -33,6 +33,9 @@ import java.util.stream.Stream;
 public final class HeldUpProblems {
   public static final HeldUpProblems NONE = new HeldUpProblems();
 
+  /** The exit code of {@code sync} after a wait that did not succeed. */
+  private static final long FAILED_WAIT = 1;
+
   private record HeldUp(HeldUpAgents group, AgentTrouble agent, Incident incident) {}
 
   /** An agent can have equal problems in two runs. */
@@ -174,11 +177,15 @@ public final class HeldUpProblems {
             remarks.isEmpty() ? "" : Text.format(" (%s)", Text.join("; ", remarks)),
             ": ",
             first.message(),
-            // Without a stored error, the clue would only send the reader to the wrong log.
-            found.agent().errorLine().isEmpty()
+            hasOnlyTheCodeOfAWait(found.agent())
                 ? ""
                 : Text.quote(HealthRow.errors(found.incident(), ShownNames.STORED)));
     return new HealthRow(row.kind(), row.id(), row.scope(), reason, row.program());
+  }
+
+  /** For such an agent, the clue would only send the reader to the wrong log. */
+  private static boolean hasOnlyTheCodeOfAWait(AgentTrouble agent) {
+    return agent.errorLine().isEmpty() && agent.exitCode().orElse(FAILED_WAIT) == FAILED_WAIT;
   }
 
   /** Describes one of the {@link #lines} in a sentence, with the errors of its first incident. */

@@ -240,9 +240,16 @@ record ProgressText(CauseText text, Work work) {
         || !text.cause().agents().containsAll(own.arrived())) {
       return Text.EMPTY;
     }
+    boolean inCycle =
+        own.missing().stream()
+            .allMatch(it -> chain.stream().anyMatch(wait -> wait.arrived().contains(it)));
     return Text.format(
-        "If the wait at %s %s holding up %s, check %s first. ",
-        own.syncId(), text.isOrWas(), Text.agents(own.arrived()), Text.agents(own.missing()));
+        "If the wait at %s %s holding up %s, "
+            + (inCycle ? "check the order of the waits, also in %s. " : "check %s first. "),
+        own.syncId(),
+        text.isOrWas(),
+        Text.agents(own.arrived()),
+        Text.agents(own.missing()));
   }
 
   private Text howToGetEvidence() {

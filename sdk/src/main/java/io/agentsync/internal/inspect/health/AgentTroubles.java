@@ -51,7 +51,8 @@ final class AgentTroubles {
         /* messageHasClue= */ false,
         SameReason.ofError(text.error().orElse(Liveness.DEAD.name()), agent.scope()),
         leftBehind,
-        FailureOrigin.OWN);
+        FailureOrigin.OWN,
+        Optional.empty());
   }
 
   static AgentTrouble of(JobAgent agent, Concern concern) {
@@ -60,6 +61,7 @@ final class AgentTroubles {
         ending instanceof Ending.Failed it ? Optional.of(it) : agent.latest().reportedError();
     Optional<String> thrown = error.flatMap(Ending.Failed::thrown).map(AgentFailure::error);
     Optional<String> action = error.flatMap(Ending.Failed::action);
+    Optional<Long> exitCode = action.flatMap(StoredReasons::exitCode);
     String message;
     if (error.isEmpty()) {
       message =
@@ -73,13 +75,13 @@ final class AgentTroubles {
               .map("threw "::concat)
               .orElse("reported status ERROR" + action.map(": "::concat).orElse(""));
     }
-    if (action.flatMap(StoredReasons::exitCode).isPresent()) {
+    if (exitCode.isPresent()) {
       // Unlike an exception, an exit code does not say where it happened.
       message +=
           agent.latest().actionBeforeError().map(" (last reported: %s)"::formatted).orElse("");
     }
     FailureOrigin origin =
-        action.flatMap(StoredReasons::exitCode).isPresent()
+        exitCode.isPresent()
             ? FailureOrigin.UNKNOWN
             : error.map(it -> FailureOrigin.of(it.detail())).orElse(FailureOrigin.OWN);
     // The message of such a timeout changes with the wait, but it is the same error every time.
@@ -107,7 +109,8 @@ final class AgentTroubles {
         error.filter(it -> it.printed().isEmpty() && !hasOnlyExitCode(it)).isPresent(),
         error.isEmpty() ? liveness.name() : SameReason.ofError(sameError, agent.scope()),
         Map.of(),
-        origin);
+        origin,
+        exitCode);
   }
 
   /** Describes a crash loop by its latest crash, so that it is recognized as the same problem. */
@@ -140,7 +143,8 @@ final class AgentTroubles {
         last.messageHasClue(),
         last.reason(),
         Map.of(),
-        last.origin());
+        last.origin(),
+        last.exitCode());
   }
 
   /** The exit code of a signal says what has happened, and any other code does not. */

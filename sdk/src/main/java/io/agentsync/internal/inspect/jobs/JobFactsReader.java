@@ -151,7 +151,8 @@ final class JobFactsReader {
             wait.phase(),
             wait.team(),
             wait.sleeps(),
-            wait.desertion())
+            wait.desertion(),
+            wait.withdrawals())
         : wait;
   }
 
