@@ -66,8 +66,12 @@ final class Mailbox {
 
   /** Returns whether a fault has lasted since the previous check, and has had its own alarm. */
   private boolean isKnown(Fault fault) {
-    return previous.containsKey(fault)
-        && openAlarm(fault).filter(it -> it.at() > fault.since()).isPresent();
+    if (!previous.containsKey(fault)) {
+      return false;
+    }
+    // The alarm about one of the first crashes may still be open when they become a loop.
+    long before = fault.kind() == Kind.CRASH_LOOP ? previous.get(fault) - 1 : fault.since();
+    return openAlarm(fault).filter(it -> it.at() > before).isPresent();
   }
 
   /** A notification does not say whether it is new or worse, which a wait or crash loop can be. */
