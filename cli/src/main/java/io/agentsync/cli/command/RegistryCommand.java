@@ -228,7 +228,7 @@ final class RegistryCommand extends Subcommand<ExitCode> {
     return agents.stream().filter(it -> !heldUp.contains(it.name())).toList();
   }
 
-  /** Advises on the running agents that have arrived after an error, and returns the others. */
+  /** Advises on the running agents that may have arrived after an error, and returns the others. */
   private List<AgentEntry> adviseOnRecovered(List<AgentEntry> agents, ProgressMark progress) {
     Map<Boolean, List<AgentEntry>> split =
         agents.stream()

@@ -125,14 +125,13 @@ public record ProgressMark(
         : Optional.ofNullable(waits.get(ScopedName.ofAgent(agent.agentId(), scope)));
   }
 
-  /** Returns whether an agent has arrived somewhere since it reported its last action. */
+  /** Returns whether an agent has arrived since its last action or, without one, since it began. */
   public boolean isActionOver(AgentInfo agent) {
-    Instant arrived =
-        arrivals.getOrDefault(ScopedName.ofAgent(agent.agentId(), scope), Instant.MIN);
     return of(agent.agentId())
         .flatMap(AgentActivity::step)
-        .filter(step -> step.since().isBefore(arrived))
-        .isPresent();
+        .map(AgentActivity.Step::since)
+        .orElse(agent.registeredAt())
+        .isBefore(arrivals.getOrDefault(ScopedName.ofAgent(agent.agentId(), scope), Instant.MIN));
   }
 
   /** Returns whether an agent should be making progress, because nothing else explains a pause. */

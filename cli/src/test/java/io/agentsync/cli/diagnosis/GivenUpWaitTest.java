@@ -340,7 +340,17 @@ class GivenUpWaitTest {
   }
 
   @Test
-  void norIsABarrierThatTheAgentHasNeverReached() {
+  void anAgentThatGaveUpAloneIsHeldUpWhileOthersAreWaitingThere() {
+    assertThat(execute("ann", TRIO, wait -> wait.get(0, TimeUnit.SECONDS)))
+        .isInstanceOf(TimeoutException.class);
+    time.advance(Duration.ofSeconds(1));
+    var unused = sync.joinOrCreateSyncPoint("p", "bob", TRIO, TIMEOUT);
+
+    assertThat(run("registry").err()).contains("Check editor before you restart it");
+  }
+
+  @Test
+  void aBarrierThatAnAgentHasNeverReachedIsNotItsWait() {
     CompletableFuture<SyncResult> bob =
         sync.joinOrCreateSyncPoint(
             "daily", "bob", TRIO, SyncOptions.builder().timeout(TIMEOUT).atLeast(1).build());

@@ -151,8 +151,9 @@ class HeldUpProblemsTest {
         sync.joinOrCreateSyncPoint("p", "slow", Set.of("a", "b", "slow"), TIMEOUT);
     time.advance(TIMEOUT);
     late.join();
+    exit("slow");
 
-    assertThat(subjects("stats")).containsExactly("p", "a");
+    assertThat(subjects("stats")).containsExactly("p", "a", "slow");
   }
 
   @Test

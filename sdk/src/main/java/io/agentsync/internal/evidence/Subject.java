@@ -31,17 +31,20 @@ import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
-import io.agentsync.model.report.WaitStatus.Withdrawal;
+import io.agentsync.model.report.WaitStatus.Withdrawals;
 import io.agentsync.model.text.GatherWords;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
@@ -251,18 +254,21 @@ public record Subject(
         withdrawals());
   }
 
-  private Map<String, Withdrawal> withdrawals() {
-    Map<String, Withdrawal> found = new HashMap<>();
+  private List<Withdrawals> withdrawals() {
+    Map<Barrier, Map<String, Instant>> found = new TreeMap<>(Comparator.comparing(Barrier::number));
     seen.forEach(
         (agent, last) -> {
           if (last.generation().orElse(null) instanceof Barrier barrier
-              && (barrier.open() || barrier.completed())
-              && barrier.withdrawalOf(agent).isPresent()
-              && !barrier.waiting().contains(agent)) {
-            found.put(agent, new Withdrawal(last.at(), barrier.notComeBy(last.at())));
+              && (barrier.completed() || status.open())
+              && barrier.left(agent).equals(Optional.of(last.moment()))) {
+            found.computeIfAbsent(barrier, any -> new HashMap<>()).put(agent, last.at());
           }
         });
-    return found;
+    List<Withdrawals> all = new ArrayList<>();
+    found.forEach(
+        (barrier, times) ->
+            all.add(new Withdrawals(times, barrier.notComeBy(Collections.min(times.values())))));
+    return all;
   }
 
   private List<Moment> startAndLastChange() {

@@ -30,8 +30,8 @@ import java.util.Set;
  * @param sleeps the machine's sleep since the start of the wait, and since its last change
  * @param desertion present if everyone has given up in the newest generation, which may be later
  *     than {@code status}
- * @param withdrawals the agents whose last act here was to give up in a generation that is still
- *     open, or has completed
+ * @param withdrawals one entry for each completed generation in which agents gave up and, while the
+ *     wait is open, for any other
  */
 public record WaitStatus(
     SyncStatus status,
@@ -48,14 +48,15 @@ public record WaitStatus(
     Optional<Team> team,
     Sleeps sleeps,
     Optional<Desertion> desertion,
-    Map<String, Withdrawal> withdrawals) {
+    List<Withdrawals> withdrawals) {
 
   /**
-   * An agent's withdrawal from a generation in which other agents kept waiting.
+   * The agents whose last act here was to give up in one generation.
    *
-   * @param awaited the agents that had not come by then
+   * @param at when each of them did so
+   * @param awaited the agents that had not come when the first of them did
    */
-  public record Withdrawal(Instant at, Set<String> awaited) {}
+  public record Withdrawals(Map<String, Instant> at, Set<String> awaited) {}
 
   /** Returns the time from which to measure how long the wait has lasted. */
   public Optional<Instant> countsFrom() {
@@ -140,7 +141,7 @@ public record WaitStatus(
         Optional.empty(),
         Sleeps.NONE,
         Optional.empty(),
-        Map.of());
+        List.of());
   }
 
   /** Says whether anyone still needs the agents that are missing. */

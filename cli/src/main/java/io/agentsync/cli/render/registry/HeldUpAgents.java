@@ -10,7 +10,7 @@ import io.agentsync.model.report.FailureOrigin;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitStatus;
-import io.agentsync.model.report.WaitStatus.Withdrawal;
+import io.agentsync.model.report.WaitStatus.Withdrawals;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
@@ -111,10 +111,8 @@ public record HeldUpAgents(WaitStatus point, List<AgentTrouble> agents, Set<Stri
     Instant end = endOf(point).orElse(null);
     if (end == null || isCompleted(point)) {
       // The others have not given up.
-      Withdrawal own = point.withdrawals().get(failure.id());
       return failure.origin() == FailureOrigin.GAVE_UP
-          && own != null
-          && !failure.since().isAfter(own.at());
+          && point.withdrawals().stream().anyMatch(it -> includes(it, failure));
     }
     // An agent that has ended while its arrival was still open has not seen the outcome.
     boolean sawEnd =
@@ -128,11 +126,15 @@ public record HeldUpAgents(WaitStatus point, List<AgentTrouble> agents, Set<Stri
         && (isOfAWait(failure) || failure.endedAt().filter(end.plus(TO_EXIT)::isAfter).isPresent());
   }
 
+  private static boolean includes(Withdrawals withdrawals, AgentTrouble failure) {
+    return !failure.since().isAfter(withdrawals.at().getOrDefault(failure.id(), Instant.MIN));
+  }
+
   private static Set<String> culpritsAt(
       WaitStatus point, List<AgentTrouble> agents, List<Explanation> causes) {
     if (isCompleted(point)) {
-      return agents.stream()
-          .flatMap(it -> Stream.ofNullable(point.withdrawals().get(it.id())))
+      return point.withdrawals().stream()
+          .filter(it -> agents.stream().anyMatch(agent -> includes(it, agent)))
           .flatMap(it -> it.awaited().stream())
           .collect(Collectors.toSet());
     }

@@ -138,7 +138,11 @@ public final class HeldUpProblems {
       Object key =
           found == null
               ? new Object()
-              : List.of(found.group().point().name(), errorOf(found), remark.apply(each));
+              : List.of(
+                  found.group().point().name(),
+                  found.group().point().status().generation(),
+                  errorOf(found),
+                  remark.apply(each));
       lines.computeIfAbsent(key, any -> new ArrayList<>()).add(each);
     }
     return List.copyOf(lines.values());
