@@ -85,6 +85,7 @@
     <netty.version>4.1.142.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <slf4j.oldest>1.7.36</slf4j.oldest>
     <!-- The starter is compiled with the oldest Spring Boot that it supports, and tested with versions 3 and 4. -->
     <spring-boot.version>3.2.12</spring-boot.version>
     <spring-boot-4.version>4.2.0</spring-boot-4.version>

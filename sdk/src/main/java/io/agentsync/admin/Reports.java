@@ -135,6 +135,11 @@ public final class Reports {
     return inspector.waitingAgents(registries, index());
   }
 
+  /** Returns the first generation of a sync point that has not been archived. */
+  public Optional<Long> firstGeneration(ScopedName point) {
+    return inspector.firstGeneration(point);
+  }
+
   public List<WaitStatus> findInAllRuns(String syncId) {
     return inspector.everywhere(point(syncId).id(), indexes.apply(Scope.NONE));
   }

@@ -236,6 +236,11 @@ public final class StoreAdmin {
     return store.locationExists();
   }
 
+  /** Returns whether the store is a directory that has not been created yet. */
+  public boolean isMissingDirectory() {
+    return store.onOneMachine() && !store.locationExists();
+  }
+
   /**
    * Runs a read, and gives up on it if a server takes too long. A store on this machine is read
    * without a limit.

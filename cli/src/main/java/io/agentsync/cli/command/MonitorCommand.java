@@ -19,6 +19,7 @@ import io.agentsync.cli.monitor.MonitorNotice;
 import io.agentsync.internal.machine.UserShell;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -34,10 +35,12 @@ import picocli.CommandLine.Option;
         """
         On a terminal, the monitor takes over the screen. Press q to quit, p to pause, s to sort,
         f to filter by ID, c to copy the suggested command, and ? for help. Use the arrow keys and
-        Enter to see the details of a sync point.
+        Enter to see the details of a sync point. Without --count, it first waits for the directory
+        of a store that does not exist yet.
 
-        In a pipe, or with TERM=dumb, the monitor prints the current state, then one line for each
-        change and one line after each poll. With -q, it omits the line after each poll.
+        In a pipe, or with TERM=dumb, the monitor prints the current state, then what has changed
+        between two polls, and one line after each poll. With -q, it omits that line. Generations
+        that succeed between two polls may only be counted. To see them all, use `explain`.
 
         The monitor never changes the store.
         """)
@@ -95,6 +98,11 @@ final class MonitorCommand extends Subcommand<ExitCode> {
     if (duration.filter(Duration::isZero).isPresent()) {
       throw CommandException.usage("--monitor-duration must be greater than zero");
     }
+    Duration waited =
+        hasScreen() && count.isEmpty()
+            ? call.store().awaitDirectory(duration.orElse(ChronoUnit.CENTURIES.getDuration()))
+            : Duration.ZERO;
+    MonitorLimits limits = new MonitorLimits(count, duration.map(it -> it.minus(waited)));
     try (AgentSynchronizer synchronizer = call.store().openForReport();
         PollingThread polling =
             PollingThread.start(
@@ -104,7 +112,7 @@ final class MonitorCommand extends Subcommand<ExitCode> {
                     call.time(),
                     notifier(synchronizer.location())),
                 new PollInterval(interval))) {
-      return code(run(polling, synchronizer.location()));
+      return code(run(polling, limits, synchronizer.location()));
     } finally {
       afterScreen.forEach(call.messages()::printError);
     }
@@ -125,8 +133,8 @@ final class MonitorCommand extends Subcommand<ExitCode> {
                 hasScreen() ? afterScreen::add : call.messages()::printError));
   }
 
-  private MonitorEnd run(PollingThread polling, String store) throws IOException {
-    MonitorLimits limits = new MonitorLimits(count, duration);
+  private MonitorEnd run(PollingThread polling, MonitorLimits limits, String store)
+      throws IOException {
     if (hasScreen()) {
       ProgressLine progress = call.console().progress();
       progress.hide();

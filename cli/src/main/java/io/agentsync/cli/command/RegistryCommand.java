@@ -33,6 +33,7 @@ import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +52,8 @@ import picocli.CommandLine.Option;
         Problems come first. Agents that have ended in a job or run without an open wait come last.
         An agent that is alive gets a check mark only if it has not failed, stalled, been suspended or asked for input.
         The agents that the library starts for a job are shown as its program and its running workers.
-        With -v, each has a row under its stored name, and roles and capabilities are shown at any width.
+        With -v, each has a row under its stored name, roles and capabilities are shown at any width,
+        and so is metadata, with secrets masked and long values cut.
         In a run, `registry` shows the agents that were registered in it, are named after it, or
         are part of its waits.
         """)
@@ -99,7 +101,11 @@ final class RegistryCommand extends Subcommand<ExitCode> {
       // Reading all waits is slow, and says nothing new about a running agent of a job.
       boolean needsWaits =
           survey.agents().stream()
-              .anyMatch(it -> !it.scope().isJob() || PastAgents.hasEnded(it.info()));
+              .anyMatch(
+                  it ->
+                      !it.scope().isJob()
+                          || PastAgents.hasEnded(it.info())
+                          || it.info().liveness() == Liveness.SUSPECT);
       Survey found = null;
       if (call.forPeople() && (needsWaits || survey.agents().isEmpty())) {
         found = reports.surveyWithAgents();
@@ -176,6 +182,7 @@ final class RegistryCommand extends Subcommand<ExitCode> {
       unhealthy = unhealthy.stream().filter(it -> !past.contains(it.name())).toList();
     }
     unhealthy = adviseOnRecovered(adviseOnHeldUp(unhealthy, store), progress);
+    unhealthy = adviseOnHeartbeats(unhealthy, progress, store);
     List<AgentEntry> together = unhealthy.stream().filter(AgentEntry::together).toList();
     if (!together.isEmpty()) {
       adviseOnTheirProgram(together);
@@ -252,6 +259,43 @@ final class RegistryCommand extends Subcommand<ExitCode> {
                       .formatted(names));
       call.messages()
           .printNote(Text.of("  ", call.command(first.scope(), "status", first.id(), "ACTIVE")));
+    }
+    return split.getOrDefault(false, List.of());
+  }
+
+  /** Advises on the agents that have written since their last heartbeat, and returns the others. */
+  private List<AgentEntry> adviseOnHeartbeats(
+      List<AgentEntry> agents, ProgressMark progress, Optional<Survey> store) {
+    Set<ScopedName> writing =
+        store.stream()
+            .flatMap(it -> it.agents().stream())
+            .filter(AgentTrouble::lacksOnlyHeartbeats)
+            .map(AgentTrouble::name)
+            .collect(Collectors.toCollection(HashSet::new));
+    agents.stream()
+        .filter(
+            it ->
+                it.info().process().isEmpty()
+                    && progress.around(it).hasArrivedSince(it.info().lastSeen(), it.info()))
+        .forEach(it -> writing.add(it.name()));
+    Map<Boolean, List<AgentEntry>> split =
+        agents.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    it -> it.info().status() != AgentStatus.ERROR && writing.contains(it.name())));
+    List<AgentEntry> busy = split.getOrDefault(true, List.of());
+    if (!busy.isEmpty()) {
+      ScopedName first = busy.get(0).name();
+      String names = Phrases.some(busy.stream().map(it -> it.name().label()).toList());
+      call.messages()
+          .printNote(
+              busy.size() == 1
+                  ? "%s has written to the store, but has sent no heartbeat. If it has stopped or is hanging, restart it. Otherwise, have it run this every 10 seconds:"
+                      .formatted(names)
+                  : "%s have written to the store, but have sent no heartbeats. If one has stopped or is hanging, restart it. Have the others send one every 10 seconds, for example:"
+                      .formatted(names));
+      call.messages()
+          .printNote(Text.of("  ", call.command(first.scope(), "heartbeat", first.id())));
     }
     return split.getOrDefault(false, List.of());
   }

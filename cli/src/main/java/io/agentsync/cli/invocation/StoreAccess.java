@@ -9,13 +9,17 @@ import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.text.Scope;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Opens the store that the user named, and refuses jobs and sync points that are not in it. */
 public final class StoreAccess {
+  private static final Duration PAUSE = Duration.ofMillis(250);
 
   private final Invocation call;
   private final Console console;
@@ -44,6 +48,35 @@ public final class StoreAccess {
       synchronizer.close();
       throw e;
     }
+  }
+
+  /**
+   * Gives the first agent some time to create a directory store that the user named. Creates
+   * nothing, and returns early if the thread is interrupted.
+   *
+   * @return how long it has waited
+   */
+  public Duration awaitDirectory(Duration limit) {
+    if (limit.isZero() || !call.storeLocation().given()) {
+      return Duration.ZERO;
+    }
+    long began = System.nanoTime();
+    Duration waited = Duration.ZERO;
+    try (AgentSynchronizer probe = openIn(call.scope())) {
+      if (probe.admin().isMissingDirectory()) {
+        call.messages()
+            .printNote(
+                "sync-diag: waiting for an agent to create the store at %s (set by %s)"
+                    .formatted(probe.location(), setting()));
+      }
+      while (probe.admin().isMissingDirectory()
+          && waited.compareTo(limit) < 0
+          && !Thread.currentThread().isInterrupted()) {
+        LockSupport.parkNanos(Collections.min(List.of(PAUSE, limit.minus(waited))).toNanos());
+        waited = Duration.ofNanos(System.nanoTime() - began);
+      }
+    }
+    return waited;
   }
 
   /** Opens a store for reading, which counts as empty if its location does not exist. */

@@ -15,11 +15,17 @@ import io.agentsync.model.report.Health;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Polls a store without writing to it. Not thread-safe. */
 public final class StorePoller {
@@ -28,7 +34,9 @@ public final class StorePoller {
   private final Function<Scope, AgentSynchronizer> openIn;
   private final TimeSource time;
   private final Optional<CauseNotifier> notifier;
+  private final Map<ScopedName, Long> firstGenerations = new HashMap<>();
   private boolean existed;
+  private @Nullable Set<ScopedName> known;
 
   /**
    * Reads a store.
@@ -84,12 +92,31 @@ public final class StorePoller {
           agents,
           progress,
           diagnosis,
-          unused ? Optional.empty() : Optional.of(health));
+          unused ? Optional.empty() : Optional.of(health),
+          firstGenerations(reports, survey));
     } catch (StoreException e) {
       return new PollResult.Failure(time.now().wall(), new Problem(e.place(), e.reason()));
     } catch (AgentSyncException e) {
       return failed(String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Keeps each entry while its sync point exists, because a slow reader may skip a snapshot. */
+  private Map<ScopedName, Long> firstGenerations(Reports reports, Survey survey) {
+    Set<ScopedName> before = known;
+    Set<ScopedName> present = new HashSet<>();
+    for (WaitStatus point : survey.points()) {
+      ScopedName name = point.name();
+      present.add(name);
+      if (before != null
+          && !before.contains(name)
+          && point.inNewestGeneration().status().generation() > 1) {
+        reports.firstGeneration(name).ifPresent(first -> firstGenerations.put(name, first));
+      }
+    }
+    known = present;
+    firstGenerations.keySet().retainAll(present);
+    return Map.copyOf(firstGenerations);
   }
 
   /** Leaves out the agents of other runs. An agent outside all runs may still join this one. */

@@ -121,8 +121,9 @@ final class ChangeDetector {
             compare(known.inNewestGeneration(), point.inNewestGeneration());
           } else if (healed.isEmpty()) {
             WaitStatus newest = point.inNewestGeneration();
-            setbacks(newest, 1);
-            begun(newest, 0);
+            long generation = newest.status().generation();
+            long first = after.firstGenerations().getOrDefault(id, generation);
+            begun(newest, generation - first - setbacks(newest, 1));
           } else {
             // It may have existed all the time, in the journal that was unreadable.
             found(point);

@@ -76,7 +76,8 @@ public record MonitorState(
                         snapshot.agents(),
                         snapshot.progress(),
                         later.diagnosis(),
-                        snapshot.health())),
+                        snapshot.health(),
+                        snapshot.firstGenerations())),
             failed,
             changes,
             log)

@@ -4,10 +4,12 @@ import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.model.Problem;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Health;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The result of reading the store once. */
@@ -22,6 +24,8 @@ public sealed interface PollResult {
    * @param progress what those agents are doing
    * @param diagnosis of the selected sync point, while its details are shown
    * @param health the verdict; empty while the store is empty, as one in the wrong place is
+   * @param firstGenerations the first generation of each sync point that has appeared in a later
+   *     one
    */
   record Snapshot(
       Instant at,
@@ -29,7 +33,8 @@ public sealed interface PollResult {
       List<AgentEntry> agents,
       ProgressMark progress,
       Optional<WaitDiagnosis> diagnosis,
-      Optional<Health> health)
+      Optional<Health> health,
+      Map<ScopedName, Long> firstGenerations)
       implements PollResult {
 
     /** Creates a snapshot without a verdict. */
@@ -39,7 +44,7 @@ public sealed interface PollResult {
         List<AgentEntry> agents,
         ProgressMark progress,
         Optional<WaitDiagnosis> diagnosis) {
-      this(at, survey, agents, progress, diagnosis, Optional.empty());
+      this(at, survey, agents, progress, diagnosis, Optional.empty(), Map.of());
     }
 
     /** Creates a snapshot without the progress of agents. */

@@ -127,11 +127,14 @@ public record ProgressMark(
 
   /** Returns whether an agent has arrived since its last action or, without one, since it began. */
   public boolean isActionOver(AgentInfo agent) {
-    return of(agent.agentId())
-        .flatMap(AgentActivity::step)
-        .map(AgentActivity.Step::since)
-        .orElse(agent.registeredAt())
-        .isBefore(arrivals.getOrDefault(ScopedName.ofAgent(agent.agentId(), scope), Instant.MIN));
+    Optional<Instant> reported =
+        of(agent.agentId()).flatMap(AgentActivity::step).map(AgentActivity.Step::since);
+    return hasArrivedSince(reported.orElse(agent.registeredAt()), agent);
+  }
+
+  public boolean hasArrivedSince(Instant time, AgentInfo agent) {
+    return time.isBefore(
+        arrivals.getOrDefault(ScopedName.ofAgent(agent.agentId(), scope), Instant.MIN));
   }
 
   /** Returns whether an agent should be making progress, because nothing else explains a pause. */

@@ -58,6 +58,28 @@ class CapabilitiesTest {
     assertThat(screen.lines()).allMatch(it -> it.length() <= 80 || it.startsWith("Store"));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          version=7.3.1                 | version=7.3.1
+          db_password=two words         | db_password=***
+          url=https://ann:hunter22@host | url=https://ann:***@host
+          """)
+  void verboseShowsMetadataWithoutSecrets(String given, String shown) {
+    Tool.on(store).run("register", "cy", "--meta", given);
+
+    assertThat(narrow().run("registry", "-v").lines()).contains("  metadata: " + shown);
+  }
+
+  @Test
+  void verboseCutsLongMetadata() {
+    Tool.on(store).run("register", "cy", "--meta", "card=" + "word ".repeat(100) + "finis");
+
+    assertThat(narrow().run("registry", "-v").out()).contains("card=word").doesNotContain("finis");
+  }
+
   @Test
   void thePlainScreenSaysSo() {
     assertThat(narrow().run("registry").out()).contains("Not shown: ", "-v shows roles");

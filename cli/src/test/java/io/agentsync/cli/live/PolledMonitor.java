@@ -1,6 +1,7 @@
 package io.agentsync.cli.live;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.monitor.MonitorState;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Health;
@@ -13,6 +14,7 @@ public final class PolledMonitor {
 
   private final StorePoller poller;
   private final List<String> failures = new ArrayList<>();
+  private MonitorState state = MonitorState.of("store");
 
   public PolledMonitor(AgentSynchronizer sync, TimeSource time, String command) {
     CauseNotifier notifier = new CauseNotifier(command, sync.location(), true, failures::add);
@@ -21,9 +23,16 @@ public final class PolledMonitor {
 
   /** Polls, and returns the verdict in the headline, or an empty string. */
   public String poll() {
-    return poller.poll(Optional.empty()) instanceof PollResult.Snapshot seen
+    PollResult result = poller.poll(Optional.empty());
+    state = state.take(result);
+    return result instanceof PollResult.Snapshot seen
         ? seen.health().map(Health::summary).orElse("")
         : "";
+  }
+
+  /** Returns the words for the changes that the last poll has found. */
+  public List<String> changes() {
+    return state.changes().stream().map(it -> it.words().toString()).toList();
   }
 
   /** Returns what the monitor has said about failures of the command. */

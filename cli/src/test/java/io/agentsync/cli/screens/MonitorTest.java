@@ -2,18 +2,25 @@ package io.agentsync.cli.screens;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.live.PolledMonitor;
 import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
+import io.agentsync.model.ManualTime;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -112,6 +119,25 @@ class MonitorTest {
     Ran ran = Tool.in(Map.of()).run("--store", directory + "/none", "monitor", "--count", "1");
     assertThat(ran.code()).isEqualTo(4);
     assertThat(ran.err()).contains("no store at");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theSkippedGenerationsOfANewSyncPointAreCounted(boolean usedBeforeACleanup) {
+    ManualTime time = new ManualTime();
+    try (AgentSynchronizer sync = AgentSynchronizer.builder().store(directory).time(time).build()) {
+      Runnable pass = () -> sync.joinOrCreateSyncPoint("p", "a", Set.of("a")).join();
+      if (usedBeforeACleanup) {
+        pass.run();
+        sync.cleanupSyncPoint("p");
+      }
+      PolledMonitor monitor = new PolledMonitor(sync, time, "true");
+      monitor.poll();
+      Collections.nCopies(5, pass).forEach(Runnable::run);
+      monitor.poll();
+
+      assertThat(monitor.changes()).singleElement().asString().contains("; 4 earlier generations");
+    }
   }
 
   /** Changes the store after the first read has been printed. */

@@ -28,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Tag;
@@ -68,7 +69,8 @@ class ScreensTest {
                       .admin()
                       .reports()
                       .health()
-                      .verdict(HealthCheck.ofDiagnosis(ScreenStore.NOW), diagnosis.toSurvey())));
+                      .verdict(HealthCheck.ofDiagnosis(ScreenStore.NOW), diagnosis.toSurvey())),
+              Map.of());
       for (ScreenSize size : List.of(size(40, 10), size(80, 24), size(120, 40), size(200, 60))) {
         OptionalInt width = OptionalInt.of(size.columns());
         check(points, size, "", new TextStyle(false, true, width), seen, diagnosis);

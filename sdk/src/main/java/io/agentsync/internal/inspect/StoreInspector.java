@@ -196,6 +196,16 @@ public final class StoreInspector {
         teams);
   }
 
+  /**
+   * Returns the first generation in a sync point's journal, which need not be 1 after a cleanup.
+   */
+  public Optional<Long> firstGeneration(ScopedName point) {
+    return new SyncPointReader(store)
+        .read(SyncSpaces.syncPoints(point.scope()).journal(point.id()))
+        .flatMap(it -> it.state().generations().stream().findFirst())
+        .map(Generation::number);
+  }
+
   private static Map<ScopedName, Instant> lastArrivals(List<Subject> points) {
     Map<ScopedName, Instant> last = new HashMap<>();
     for (Subject point : points) {

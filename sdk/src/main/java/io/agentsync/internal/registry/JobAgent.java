@@ -1,6 +1,7 @@
 package io.agentsync.internal.registry;
 
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Liveness;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,6 +49,17 @@ public record JobAgent(
 
   public Ending ending() {
     return latest().ending(info);
+  }
+
+  /**
+   * Returns whether it is silent only in that it has not sent a heartbeat since its last record.
+   */
+  public boolean lacksOnlyHeartbeats() {
+    AgentInfo agent = info.orElse(null);
+    return agent != null
+        && agent.liveness() == Liveness.SUSPECT
+        && latest().last().sendsItsOwnHeartbeats()
+        && latest().changes().stream().anyMatch(it -> it.at().wall().isAfter(agent.lastSeen()));
   }
 
   public int deathsInARow() {

@@ -95,6 +95,11 @@ public record Registration(
     return session.or(() -> process.flatMap(AgentProcess::exec).map(AgentProcess.Exec::session));
   }
 
+  /** Returns whether no process sends the agent's heartbeats for it, as after {@code register}. */
+  public boolean sendsItsOwnHeartbeats() {
+    return evidenceSession().isEmpty() && profile.conversation().isEmpty();
+  }
+
   /** Returns the agent as users see it. */
   public AgentInfo info(String id, SignsOfLife session, Moment now) {
     AgentLiveness liveness = AgentLiveness.of(this, session, now);

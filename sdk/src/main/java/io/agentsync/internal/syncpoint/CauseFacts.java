@@ -128,7 +128,8 @@ public record CauseFacts(
     ARRIVED,
     CREATED,
     BEFORE_RESTART,
-    FAILED_AT
+    FAILED_AT,
+    WRITTEN
   }
 
   /** The agents that wait at a sync point, and those that they wait for. */

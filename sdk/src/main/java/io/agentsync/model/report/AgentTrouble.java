@@ -24,6 +24,7 @@ import java.util.Optional;
  *     each with the number of its generation
  * @param origin whether its exception, if it has thrown one, comes from one of its waits
  * @param exitCode the code with which its command has failed
+ * @param lacksOnlyHeartbeats whether it is suspect, but has written since its last heartbeat
  */
 public record AgentTrouble(
     String id,
@@ -42,7 +43,8 @@ public record AgentTrouble(
     String reason,
     Map<String, Long> leftBehind,
     FailureOrigin origin,
-    Optional<Long> exitCode) {
+    Optional<Long> exitCode,
+    boolean lacksOnlyHeartbeats) {
 
   /** Says whether the trouble matters. */
   public enum Concern {
@@ -100,6 +102,7 @@ public record AgentTrouble(
         reason,
         Map.of(stage, wait.decisiveGeneration()),
         origin,
-        exitCode);
+        exitCode,
+        lacksOnlyHeartbeats);
   }
 }

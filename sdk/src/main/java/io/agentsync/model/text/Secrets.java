@@ -155,9 +155,7 @@ public final class Secrets {
     List<Form> plainWords = new ArrayList<>();
     environment.forEach(
         (name, value) -> {
-          if (SECRET_VARIABLE.matcher(name).find()
-              && !HARMLESS_VARIABLE.matcher(name).find()
-              && !PATH.matcher(value).matches()) {
+          if (isSecret(name, value)) {
             add(value, plainWords);
             // A variable may hold several keys, and an error may quote a single line.
             Pattern.compile("[,\n]").splitAsStream(value).forEach(it -> add(it, plainWords));
@@ -165,6 +163,17 @@ public final class Secrets {
         });
     words = search.apply(plainWords);
     forms = search.apply(FORMS);
+  }
+
+  private static boolean isSecret(String name, String value) {
+    return SECRET_VARIABLE.matcher(name).find()
+        && !HARMLESS_VARIABLE.matcher(name).find()
+        && !PATH.matcher(value).matches();
+  }
+
+  /** Masks a value as {@link #mask} does, or entirely if its name says that it is a secret. */
+  public static String maskValue(String name, String value) {
+    return isSecret(name, value) ? MASK : mask(value);
   }
 
   private void add(String value, List<Form> plainWords) {

@@ -74,7 +74,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
       converter = DurationConverter.class,
       description =
           "Give up after DURATION (default: no limit). With a timeout, `wait` also waits"
-              + " for a sync point that does not exist yet.")
+              + " for a sync point, or the directory of a store, that does not exist yet.")
   Optional<Duration> timeout = Optional.empty();
 
   @Option(names = "--results-dir", paramLabel = "DIR", description = ResultsDirectory.HELP)
@@ -96,6 +96,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
     long began = System.nanoTime();
     Duration maxWait = timeout.orElse(FOREVER);
     Supplier<Duration> rest = () -> maxWait.minusNanos(System.nanoTime() - began);
+    call.store().awaitDirectory(timeout.orElse(Duration.ZERO));
     try (AgentSynchronizer synchronizer = call.store().open();
         ExitDelay unused = new ExitDelay()) {
       TimelyRead reads = new TimelyRead(synchronizer, rest);

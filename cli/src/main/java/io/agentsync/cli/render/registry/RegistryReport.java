@@ -48,7 +48,7 @@ import java.util.stream.Stream;
  * @param problems what could not be read
  * @param past the agents that finished jobs and runs have left behind
  * @param queued the number of workers that have no row because they have not started
- * @param verbose whether roles and capabilities get further lines if their columns do not fit
+ * @param verbose whether to add lines for metadata, and for roles and capabilities that do not fit
  */
 public record RegistryReport(
     String store,
@@ -162,7 +162,12 @@ public record RegistryReport(
       columns.removeIf(it -> ProfileLines.COLUMNS.contains(it.header()));
       table =
           ProfileLines.addTo(
-              Table.of(columns, rows).lines(style, dispensable()), rows, this::role, style);
+              Table.of(columns, rows).lines(style, dispensable()),
+              rows,
+              it -> ProfileLines.ofColumns(role(it), it.info(), style));
+    }
+    if (verbose) {
+      table = ProfileLines.addTo(table, rows, it -> ProfileLines.ofMetadata(it.info(), style));
     }
     table.subList(0, firstPast).forEach(it -> it.lines().forEach(lines::add));
     if (summary) {

@@ -104,7 +104,10 @@ record FactReader(CauseFacts facts) {
           constant(Fact.ALARM, Alarm.values())
               .<Reason>map(alarm -> new Stuck(alarm, work()))
               .orElseGet(
-                  () -> has(Fact.ORPHANED) ? new ExecEnded(sign()) : new NoHeartbeat(work()));
+                  () ->
+                      has(Fact.ORPHANED)
+                          ? new ExecEnded(sign())
+                          : new NoHeartbeat(work(), time(Fact.WRITTEN)));
       case STOPPED ->
           has(Fact.PAUSED)
               ? new Paused(length(Fact.PAUSED).orElseThrow(), names(Fact.NAMES))

@@ -21,6 +21,7 @@ import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.ExecEnded;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.FailsRepeatedly;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.NeedsPerson;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Stuck;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Suspended;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.TimeoutTooShort;
@@ -113,6 +114,8 @@ record FactWriter(CauseFacts bare) {
       return work(it).with(Fact.COUNT, it.rounds());
     } else if (reason instanceof Stuck it) {
       return work(it).with(Fact.ALARM, StoredReasons.word(it.alarm()));
+    } else if (reason instanceof NoHeartbeat it) {
+      return work(it).with(Fact.WRITTEN, it.written());
     } else if (reason instanceof Unexamined it) {
       return bare.with(Fact.NAME, it.target());
     } else if (reason instanceof ExecEnded it) {

@@ -4,6 +4,7 @@ import io.agentsync.internal.diagnosis.reason.Traits.Repairs;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.model.CauseKind;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -75,8 +76,22 @@ public sealed interface RunningAgent extends Reason {
     }
   }
 
-  /** It has stopped sending heartbeats. */
-  record NoHeartbeat(Work work) implements RunningAgent {
+  /**
+   * It has stopped sending heartbeats.
+   *
+   * @param written when it has last written since, if it has to send its heartbeats itself
+   */
+  record NoHeartbeat(Work work, Optional<Instant> written) implements RunningAgent {
+
+    public NoHeartbeat(Work work) {
+      this(work, Optional.empty());
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(work.key(), written.isPresent());
+    }
+
     @Override
     public Traits traits() {
       return Traits.of(CauseKind.SILENT, Trait.SELF_CONTAINED, Trait.VAGUE);

@@ -15,11 +15,16 @@ import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.reason.Timing;
 import io.agentsync.internal.diagnosis.reason.Work;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
+import io.agentsync.internal.registry.Registration;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
+import io.agentsync.model.Moment;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.Sleeps;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Rules for an agent that is running, or may be, but has not arrived. */
 final class RunningAgentRules {
@@ -85,7 +90,21 @@ final class RunningAgentRules {
   private static NoHeartbeat noHeartbeat(MissingAgent agent, AgentInfo info) {
     Work work = work(agent);
     Sleeps sleeps = Sleeps.between(agent.at().registry().moments(agent.id()), agent.at().moment());
-    return new NoHeartbeat(work.withSign(work.sign().withTime(sleeps.skipSince(info.lastSeen()))));
+    return new NoHeartbeat(
+        work.withSign(work.sign().withTime(sleeps.skipSince(info.lastSeen()))),
+        writtenSinceItsHeartbeat(agent, info));
+  }
+
+  private static Optional<Instant> writtenSinceItsHeartbeat(MissingAgent agent, AgentInfo info) {
+    Facts.Registry registry = agent.at().registry();
+    if (registry.registration(agent.id()).filter(Registration::sendsItsOwnHeartbeats).isEmpty()) {
+      return Optional.empty();
+    }
+    return Stream.concat(
+            registry.lastStatus(agent.id()).map(Moment::wall).stream(),
+            agent.lastSeen().map(LastSeen::at).stream())
+        .filter(info.lastSeen()::isBefore)
+        .max(Comparator.naturalOrder());
   }
 
   /** Applies to any other registered agent. */

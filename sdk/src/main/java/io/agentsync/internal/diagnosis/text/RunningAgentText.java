@@ -112,6 +112,15 @@ record RunningAgentText(CauseText text) {
             " sent its last heartbeat",
             text.when(reason.sign().at()),
             progress().details());
+    if (reason.written().isPresent()) {
+      return new Wording(
+          text.headline(
+              Text.of(text.over() ? "had" : text.have(), " sent no heartbeat", action(reason))),
+          Text.of(evidence, "; it wrote to the store after that", lastWrite(reason)),
+          Text.format(
+              "If %s %s stopped or %s hanging, restart %s. Otherwise, have %s run sync-diag heartbeat every 10 seconds",
+              text.agents(), text.have(), text.are(), text.toRestart(text.them()), text.them()));
+    }
     Advice check =
         Advice.manual(
             Text.format(
@@ -121,6 +130,11 @@ record RunningAgentText(CauseText text) {
         text.headline(Text.of("stopped sending heartbeats", action(reason))),
         evidence,
         reason.work().activity() != Activity.UNKNOWN ? progress().advice(check) : check);
+  }
+
+  private String lastWrite(NoHeartbeat reason) {
+    String when = text.when(reason.written());
+    return when.isEmpty() ? "" : ", most recently" + when;
   }
 
   private Wording execEnded() {

@@ -52,7 +52,8 @@ final class AgentTroubles {
         SameReason.ofError(text.error().orElse(Liveness.DEAD.name()), agent.scope()),
         leftBehind,
         FailureOrigin.OWN,
-        Optional.empty());
+        Optional.empty(),
+        /* lacksOnlyHeartbeats= */ false);
   }
 
   static AgentTrouble of(JobAgent agent, Concern concern) {
@@ -69,6 +70,7 @@ final class AgentTroubles {
               .info()
               .map(it -> it.liveness() + ": " + it.evidence())
               .orElse("DEAD: its process is no longer running");
+      message += agent.lacksOnlyHeartbeats() ? "; " + RequiredAgents.NO_HEARTBEAT : "";
     } else {
       message =
           thrown
@@ -110,7 +112,8 @@ final class AgentTroubles {
         error.isEmpty() ? liveness.name() : SameReason.ofError(sameError, agent.scope()),
         Map.of(),
         origin,
-        exitCode);
+        exitCode,
+        agent.lacksOnlyHeartbeats());
   }
 
   /** Describes a crash loop by its latest crash, so that it is recognized as the same problem. */
@@ -144,7 +147,8 @@ final class AgentTroubles {
         last.reason(),
         Map.of(),
         last.origin(),
-        last.exitCode());
+        last.exitCode(),
+        /* lacksOnlyHeartbeats= */ false);
   }
 
   /** The exit code of a signal says what has happened, and any other code does not. */

@@ -25,6 +25,9 @@ import java.util.Set;
 /** Says what has become of the agents that should be running. */
 public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
 
+  static final String NO_HEARTBEAT =
+      "it has written since, but has sent no heartbeat, which takes `sync-diag heartbeat`";
+
   public List<MissingRequiredAgent> missing(Set<String> required) {
     if (required.isEmpty()) {
       return List.of();
@@ -76,7 +79,10 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
     Ending ending = agent.ending();
     if (ending instanceof Ending.Running) {
       AgentInfo info = agent.info().orElseThrow();
-      String words = "is not known to be running: it was last seen %s ago (%s)";
+      String words =
+          agent.lacksOnlyHeartbeats()
+              ? "is not known to be running: its last heartbeat was %s ago (%s); " + NO_HEARTBEAT
+              : "is not known to be running: it was last seen %s ago (%s)";
       return new MissingRequiredAgent(
           name, Optional.empty(), false, words.formatted(ago(info.lastSeen()), info.liveness()));
     }

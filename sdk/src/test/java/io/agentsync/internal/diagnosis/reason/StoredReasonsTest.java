@@ -146,6 +146,7 @@ class StoredReasonsTest {
         new Unexamined("p"),
         new Stuck(Alarm.OVERDUE_STEP, WORK),
         new NoHeartbeat(WORK),
+        new NoHeartbeat(WORK, LATER),
         new ExecEnded(SIGN),
         new Busy(Timing.PASSED, WORK.with(LastProcess.KILLED)),
         new Suspended(SIGN, Optional.of(new Suspended.Pid(7, "host"))),

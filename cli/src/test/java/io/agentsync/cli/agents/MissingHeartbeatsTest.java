@@ -1,0 +1,66 @@
+package io.agentsync.cli.agents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.cli.testing.Tool;
+import io.agentsync.model.ManualTime;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An agent from {@code register} has sent no heartbeat for over a minute. */
+class MissingHeartbeatsTest {
+
+  @TempDir Path store;
+
+  private final ManualTime time = new ManualTime();
+
+  @BeforeEach
+  void register() {
+    run("register busy");
+    time.advance(Duration.ofSeconds(65));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "status busy ACTIVE --action testing",
+        "status busy ACTIVE",
+        "arrive q --agent busy --with busy"
+      })
+  void theRegistryNamesTheCommandIfTheAgentHasWrittenSince(String command) {
+    run(command);
+
+    assertThat(run("registry")).contains("SUSPECT", "has sent no heartbeat", "heartbeat busy");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"stats --changes", "stats --check --require-alive busy", "diagnose"})
+  void soDoesTheAlarm(String command) {
+    run("status busy ACTIVE");
+
+    assertThat(run(command)).contains("has sent no heartbeat", "sync-diag heartbeat");
+  }
+
+  @Test
+  void soDoesTheCauseOfAWait() {
+    run("status busy ACTIVE");
+    run("arrive p --agent lead --with busy");
+
+    assertThat(run("diagnose p")).contains("busy has sent no heartbeat", "sync-diag heartbeat");
+  }
+
+  @Test
+  void anAgentThatHasWrittenNothingIsToBeRestarted() {
+    assertThat(run("registry")).contains("Check busy and restart it").doesNotContain("heartbeat");
+  }
+
+  private String run(String command) {
+    Tool.Ran ran = Tool.on(store).by(time).run(command.split(" ", -1));
+    return (ran.out() + ran.err()).replaceAll("\\s+", " ");
+  }
+}
