@@ -299,7 +299,7 @@ public final class SyncRecordCodec {
   }
 
   private static void write(FieldWriter out, Caller caller) {
-    if (caller.isThread()) {
+    if (caller.isThreadOrStage()) {
       out.put("thread", caller.thread());
       out.putIfTrue("background", caller.kind() == Caller.Kind.BACKGROUND_THREAD);
     }
@@ -309,8 +309,11 @@ public final class SyncRecordCodec {
   /** Earlier versions skip these fields, so a bad value must not make the arrival invalid. */
   private static Caller caller(FieldReader in) throws DamagedRecordException {
     if (in.find("thread") instanceof Long thread) {
-      boolean background = Boolean.TRUE.equals(in.find("background"));
-      return new Caller(background ? Caller.Kind.BACKGROUND_THREAD : Caller.Kind.THREAD, thread);
+      if (Boolean.TRUE.equals(in.find("background"))) {
+        return new Caller(Caller.Kind.BACKGROUND_THREAD, thread);
+      }
+      // A stage is stored as thread 0, an ID that no Java thread has.
+      return thread == 0 ? Caller.STAGE : new Caller(Caller.Kind.THREAD, thread);
     }
     return Boolean.TRUE.equals(in.find("script")) ? Caller.SCRIPT : Caller.UNKNOWN;
   }

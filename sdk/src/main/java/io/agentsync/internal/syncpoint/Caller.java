@@ -10,9 +10,7 @@ public record Caller(Kind kind, long thread) {
   public static final Caller UNKNOWN = new Caller(Kind.UNKNOWN, 0);
   public static final Caller SCRIPT = new Caller(Kind.SCRIPT, 0);
   public static final Caller ASYNC_LEAD = new Caller(Kind.ASYNC_LEAD, 0);
-
-  /** A stage of a future continues what the agent's thread has begun, on any free thread. */
-  public static final Caller STAGE = new Caller(Kind.THREAD, 0);
+  public static final Caller STAGE = new Caller(Kind.STAGE, 0);
 
   /** The kinds of caller. */
   public enum Kind {
@@ -21,6 +19,8 @@ public record Caller(Kind kind, long thread) {
     SCRIPT,
     /** A lead that counts as blocking (SP-15), although it has only taken a future. */
     ASYNC_LEAD,
+    /** A stage of a future continues what the agent's thread has begun, on any free thread. */
+    STAGE,
     THREAD,
     /** A thread of the application, while another thread is executing the agent. */
     BACKGROUND_THREAD
@@ -28,5 +28,9 @@ public record Caller(Kind kind, long thread) {
 
   public boolean isThread() {
     return kind == Kind.THREAD || kind == Kind.BACKGROUND_THREAD;
+  }
+
+  public boolean isThreadOrStage() {
+    return isThread() || kind == Kind.STAGE;
   }
 }

@@ -82,6 +82,18 @@ class PhaseCodecTest {
         .isEqualTo(Caller.UNKNOWN);
   }
 
+  @Test
+  void aStageIsStoredAsThreadZero() throws Exception {
+    String line =
+        new String(SyncRecordCodec.encode(ARRIVAL), UTF_8)
+            .replace("\"thread\":7,\"background\":true", "\"thread\":0");
+
+    Arrive read = (Arrive) SyncRecordCodec.decode(line.getBytes(UTF_8));
+
+    assertThat(read.caller()).isEqualTo(Caller.STAGE);
+    assertThat(new String(SyncRecordCodec.encode(read), UTF_8)).isEqualTo(line);
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {"7", "null", "{\"phases\":3}", "{\"phases\":[\"a\",\"a\"]}", "{\"team\":[\"/\"]}"})

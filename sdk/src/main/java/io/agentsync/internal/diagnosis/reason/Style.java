@@ -9,7 +9,7 @@ public enum Style {
   SCRIPT;
 
   public static Style of(Caller caller) {
-    return caller.isThread() ? JAVA : caller.equals(Caller.SCRIPT) ? SCRIPT : UNKNOWN;
+    return caller.isThreadOrStage() ? JAVA : caller.equals(Caller.SCRIPT) ? SCRIPT : UNKNOWN;
   }
 
   /** Returns the style that two agents have in common. */

@@ -7,7 +7,6 @@ import io.agentsync.internal.diagnosis.reason.Guess;
 import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
-import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -59,8 +58,7 @@ public final class LatecomerRules {
     return before.end().orElseThrow().outcome() == SyncOutcome.TIMED_OUT
         && sampledPool(before).isEmpty()
         && allMissed(next.arrived(), before)
-        && next.claims().stream()
-            .allMatch(it -> it.caller().isThread() && !it.caller().equals(Caller.STAGE))
+        && next.claims().stream().allMatch(it -> it.caller().isThread())
         && arrivalsByThread(next).entrySet().stream()
             .allMatch(it -> it.getValue() == 1 && earlier.getOrDefault(it.getKey(), 0L) == 1);
   }

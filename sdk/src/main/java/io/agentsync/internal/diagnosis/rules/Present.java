@@ -125,7 +125,7 @@ public final class Present {
     boolean muchLater = !isReaction(seen.at(), ended.get());
     if (!byScript) {
       boolean exited = caller.state() == LastProcess.ENDED;
-      return seen.caller().isThread()
+      return seen.caller().isThreadOrStage()
           && (running || (exited && muchLater && leftNoProgress(agent, seen, registry)));
     }
     boolean finished = session.isEmpty() || caller.hasEndedItsSession();
@@ -182,7 +182,7 @@ public final class Present {
       return hasStartedSince(pass.completed()) && !agent.past().isNewSince(pass.at());
     }
     LastSeen here = agent.past().seenHere().orElse(null);
-    if (here == null || !here.caller().isThread()) {
+    if (here == null || !here.caller().isThreadOrStage()) {
       return false;
     }
     SessionProcess before = processOf(pass);
