@@ -185,7 +185,8 @@ final class ChangeDetector {
     Set<String> withdrawn = difference(old.arrived(), current.arrived());
     if (!withdrawn.isEmpty()) {
       // The end of a generation has a line of its own, but a declared one does not end.
-      Optional<Text> known = failedCall(wait).or(() -> givenUp(wait).filter(any -> current.open()));
+      Optional<Text> known =
+          current.open() ? failedCall(wait).or(() -> givenUp(wait)) : failedCall(wait);
       Text why = known.map(it -> Text.of(": ", it)).orElse(Text.EMPTY);
       Text words =
           Text.format("%s withdrew (%s)%s", names(withdrawn), ModelFields.arrivals(current), why);
@@ -278,10 +279,9 @@ final class ChangeDetector {
         wait.gather().isEmpty() && point.startedAt().isPresent() && point.arrived().isEmpty();
     // The reason of a sync point's timeout would only repeat the missing agents.
     Optional<Text> reason =
-        point
-            .reason()
-            .filter(any -> !timedOut || wait.gather().isPresent())
-            .map(wait.words()::reason);
+        timedOut && wait.gather().isEmpty()
+            ? Optional.empty()
+            : point.reason().map(wait.words()::reason);
     Text words =
         Text.of(
             SyncPointMark.of(wait, at).word(point),

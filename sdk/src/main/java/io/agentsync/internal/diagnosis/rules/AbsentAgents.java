@@ -271,17 +271,17 @@ public final class AbsentAgents {
   /** Returns the barrier at which an agent has given up, if it has done nothing since but end. */
   public Optional<LastSeen> gaveUpAt(String id, Facts at) {
     MissingAgent agent = missing(id, at);
-    return agent
-        .lastSeen()
-        .filter(it -> it.isWithdrawalOf(id))
-        .filter(
-            it ->
-                it.generation()
-                    .flatMap(Generation::givenUp)
-                    .filter(all -> all.waited().containsKey(id))
-                    .isPresent())
-        .filter(
-            any -> followsFromGivingUp(agent.failure().orElseGet(() -> ownCause(agent)).reason()));
+    Optional<LastSeen> withdrawal = agent.lastSeen().filter(it -> it.isWithdrawalOf(id));
+    boolean gaveUp =
+        withdrawal
+            .flatMap(LastSeen::generation)
+            .flatMap(Generation::givenUp)
+            .filter(all -> all.waited().containsKey(id))
+            .isPresent();
+    if (gaveUp && followsFromGivingUp(agent.failure().orElseGet(() -> ownCause(agent)).reason())) {
+      return withdrawal;
+    }
+    return Optional.empty();
   }
 
   /** Returns whether an agent has failed or died, and not merely been stopped or given up. */
