@@ -71,10 +71,11 @@ final class JobsCommand extends Subcommand<ExitCode> {
       boolean named = call.scope().run().isPresent();
       Instant now = call.now();
       // A job that the user has named is shown however old it is.
-      Optional<Duration> period =
-          (named || since.isPresent() ? since : Optional.of(Duration.ofDays(1)))
-              .filter(it -> it.toSeconds() < now.getEpochSecond());
-      JobList found = synchronizer.admin().jobs().since(period.map(now::minus).orElse(Instant.MIN));
+      Optional<Duration> asked =
+          named || since.isPresent() ? since : Optional.of(Duration.ofDays(1));
+      Optional<Instant> from = asked.flatMap(it -> DurationConverter.startOf(it, now));
+      Optional<Duration> period = from.isPresent() ? asked : Optional.empty();
+      JobList found = synchronizer.admin().jobs().since(from.orElse(Instant.MIN));
       JobList list = outcomes.isEmpty() ? found : found.only(outcomes);
       boolean summarize = !all && outcomes.isEmpty() && !named;
       call.answers()

@@ -318,10 +318,7 @@ final class StatsCommand extends Subcommand<Object> {
       Optional<Duration> period,
       Invocation call) {
     Instant from =
-        period
-            .filter(it -> it.toSeconds() < call.now().getEpochSecond())
-            .map(call.now()::minus)
-            .orElse(Instant.MIN);
+        period.flatMap(it -> DurationConverter.startOf(it, call.now())).orElse(Instant.MIN);
     boolean showsFigures =
         call.format() != Format.PROMETHEUS && !(checks && call.quiet() && call.forPeople());
     WaitHistory history = showsFigures ? reports.statisticsWithCosts(from) : reports.statistics();

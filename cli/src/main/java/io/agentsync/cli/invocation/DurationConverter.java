@@ -2,6 +2,8 @@ package io.agentsync.cli.invocation;
 
 import io.agentsync.model.Durations;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -16,6 +18,13 @@ public final class DurationConverter implements ITypeConverter<Duration> {
                 new TypeConversionException(
                     "\"%s\" is not a duration; use a value such as 500ms, 90s, 5m, 1h30m or 7d"
                         .formatted(text)));
+  }
+
+  /** Returns when a period that ends now began, unless it reaches back as far as 1970. */
+  public static Optional<Instant> startOf(Duration period, Instant now) {
+    return period.toSeconds() < now.getEpochSecond()
+        ? Optional.of(now.minus(period))
+        : Optional.empty();
   }
 
   /** Parses an age for {@code cleanup}, where reading 7 days as 7 seconds would delete data. */
