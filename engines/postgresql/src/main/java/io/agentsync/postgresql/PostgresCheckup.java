@@ -39,10 +39,13 @@ record PostgresCheckup(Database database, Schema schema) {
         has_database_privilege(current_database(), 'CREATE'))
       """;
 
+  /** Before PostgreSQL 16, neither {@code reserved_connections} nor its role exists. */
   private static final String FREE_CONNECTIONS =
       """
       SELECT least(
-        current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int - count(datid),
+        current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int - count(datid)
+          - coalesce((SELECT current_setting('reserved_connections', true)::int FROM pg_roles
+                      WHERE rolname = 'pg_use_reserved_connections' AND NOT pg_has_role(session_user, oid, 'USAGE')), 0),
         (SELECT nullif(rolconnlimit, -1) FROM pg_roles WHERE rolname = user) - count(*) FILTER (WHERE usename = user))
       FROM pg_stat_activity
       """;

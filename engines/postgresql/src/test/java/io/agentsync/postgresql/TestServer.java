@@ -74,6 +74,13 @@ final class TestServer implements AutoCloseable {
             .setServerConfig("fsync", "on"));
   }
 
+  /** Starts a server with settings that a running server cannot change. */
+  static TestServer configured(Version version, Map<String, String> settings) {
+    EmbeddedPostgres.Builder builder = EmbeddedPostgres.builder().setPgBinaryResolver(version);
+    settings.forEach(builder::setServerConfig);
+    return new TestServer(builder);
+  }
+
   /** Returns a server that ends with this JVM. */
   static synchronized TestServer shared(Version version) {
     return SHARED.computeIfAbsent(
