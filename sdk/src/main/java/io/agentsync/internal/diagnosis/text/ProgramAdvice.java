@@ -94,6 +94,8 @@ record ProgramAdvice(CauseText text) {
         || reason instanceof ExecEnded
         || (reason instanceof Latecomer it && LatecomerText.followsLoss(it))) {
       return NOTHING;
+    } else if (reason instanceof NoHeartbeat it && it.written().isPresent()) {
+      return ifSilent();
     }
     return switch (reason.work().activity()) {
       case THREAD_ENDED -> step("Find out why the thread ended");
