@@ -19,6 +19,7 @@ import io.agentsync.model.report.Standstill.QuietTeam;
 import io.agentsync.model.report.Standstill.StuckAgent;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
@@ -299,7 +300,9 @@ final class Incidents {
             Text.of(
                 Text.quote(agent.message()),
                 run,
-                alike.isEmpty() ? "" : " (so did %s)".formatted(Phrases.some(alike))),
+                alike.isEmpty()
+                    ? ""
+                    : " (so did %s)".formatted(Phrases.some(NameOrder.sorted(alike)))),
             agent.type(),
             Set.of(),
             Optional.empty(),

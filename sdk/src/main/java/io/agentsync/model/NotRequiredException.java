@@ -1,5 +1,6 @@
 package io.agentsync.model;
 
+import io.agentsync.model.text.Phrases;
 import java.util.List;
 import java.util.Set;
 
@@ -21,7 +22,7 @@ public final class NotRequiredException extends InvalidRequestException {
                 generation,
                 syncId,
                 agent,
-                String.join(", ", required),
+                Phrases.list(required),
                 suggestion(NearNames.of(agent, required))));
   }
 

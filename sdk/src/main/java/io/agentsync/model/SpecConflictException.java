@@ -1,5 +1,6 @@
 package io.agentsync.model;
 
+import io.agentsync.model.text.Phrases;
 import java.util.Set;
 
 /**
@@ -29,6 +30,6 @@ public final class SpecConflictException extends AgentSyncException {
 
   /** Formats agent names for a message, sorted and separated by commas. */
   public static String words(Set<String> agents) {
-    return String.join(", ", Names.sorted(agents));
+    return Phrases.list(Names.sorted(agents));
   }
 }

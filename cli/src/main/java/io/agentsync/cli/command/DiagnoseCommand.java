@@ -187,7 +187,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
     Diagnoses found = brief ? reports.diagnoseAll().forPeople() : reports.diagnoseAll();
     Instant now = call.now();
     List<WaitDiagnosis> inOrder =
-        SyncPointOrder.PROBLEMS.sort(found.points(), WaitDiagnosis::point, now);
+        SyncPointOrder.PROBLEMS.sort(found.points(), WaitDiagnosis::point, now, call.forPeople());
     DiagnosesReport report =
         new DiagnosesReport(
             synchronizer.location(),

@@ -86,7 +86,8 @@ final class ListCommand extends Subcommand<ExitCode> {
           call.forReader(
               call.forPeople() && states.isEmpty() ? reports.surveyWithAgents() : reports.survey());
       Instant now = call.now();
-      List<WaitStatus> sorted = order.sort(survey.points(), survey.explanations(), now);
+      List<WaitStatus> sorted =
+          order.sort(survey.points(), survey.explanations(), now, call.forPeople());
       boolean byProblems = order == SyncPointOrder.PROBLEMS;
       if (byProblems && call.forPeople()) {
         sorted = new BusyStore(sorted).openFirst(sorted);

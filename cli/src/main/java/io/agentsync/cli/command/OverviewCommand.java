@@ -50,7 +50,8 @@ final class OverviewCommand extends Subcommand<ExitCode> {
           call.forReader(call.forPeople() ? reports.surveyWithAgents() : reports.survey());
       Instant now = call.now();
       List<WaitStatus> points =
-          SyncPointOrder.PROBLEMS.sort(survey.points(), survey.explanations(), now);
+          SyncPointOrder.PROBLEMS.sort(
+              survey.points(), survey.explanations(), now, call.forPeople());
       ListReport list =
           new ListReport(
               synchronizer.location(),

@@ -8,6 +8,7 @@ import io.agentsync.model.Liveness;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.ReopenReport;
 import io.agentsync.model.report.Team;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.TeamPhrases;
@@ -28,7 +29,9 @@ record TeamAdvice(Invocation call) {
           // on finding one.
           List<String> running = read(this::runningMembers);
           return "To stop a team outside a job, stop each member with Ctrl-C, kill or its service manager."
-              + (running.isEmpty() ? "" : " Running: " + Phrases.some(running) + ".");
+              + (running.isEmpty()
+                  ? ""
+                  : " Running: " + Phrases.some(NameOrder.sorted(running)) + ".");
         });
   }
 

@@ -9,6 +9,7 @@ import io.agentsync.model.report.JobStory;
 import io.agentsync.model.report.JobStory.Member;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Programs;
 import java.util.List;
@@ -48,7 +49,7 @@ record TypedAgent(JobStory story, String typed) {
             found.stream()
                 .map(Member::name)
                 .map(it -> byLabel && words.isWorker(it) ? words.name(it) : it)
-                .sorted()
+                .sorted(NameOrder.BY_VALUE)
                 .toList(),
             MOST_CANDIDATES);
     throw unknown(

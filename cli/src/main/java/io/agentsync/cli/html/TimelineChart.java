@@ -4,6 +4,7 @@ import io.agentsync.cli.html.TimelineEntry.Style;
 import io.agentsync.model.report.CommonNames;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitHistory;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
@@ -60,7 +61,7 @@ final class TimelineChart {
 
   Html html() {
     Map<String, Row> points = new LinkedHashMap<>();
-    Map<String, Row> agents = new TreeMap<>();
+    Map<String, Row> agents = new TreeMap<>(NameOrder.BY_VALUE);
     for (TimelineEntry entry : entries) {
       points
           .computeIfAbsent(ids.of(new ScopedName(entry.times().syncId(), entry.scope())), Row::new)

@@ -15,6 +15,7 @@ import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.PastAgents;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -107,7 +108,7 @@ record AgentsView(
         .thenComparing(this::calm)
         .thenComparing(agent -> !blamed.contains(agent.name()))
         .thenComparing(agent -> !progress.stalled(agent))
-        .thenComparing(agent -> agent.info().agentId());
+        .thenComparing(agent -> agent.info().agentId(), NameOrder.BY_VALUE);
   }
 
   private boolean calm(AgentEntry agent) {

@@ -280,7 +280,7 @@ public final class MonitorView {
   }
 
   private List<WaitStatus> sort() {
-    List<WaitStatus> all = controls.order().sort(state.points(), state.causes(), now);
+    List<WaitStatus> all = controls.order().sort(state.points(), state.causes(), now, true);
     if (controls.order() == SyncPointOrder.PROBLEMS) {
       all = TeamLines.inTeamOrder(new BusyStore(all).openFirst(all));
     }

@@ -4,6 +4,7 @@ import io.agentsync.cli.text.TextWidth;
 import io.agentsync.model.report.JobSummary;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.util.List;
@@ -30,7 +31,9 @@ public final class BriefErrors {
       text = why.error().isEmpty() ? text : withoutPackages(why.error());
     } else if (TextWidth.of(text) > columns && !why.agents().isEmpty()) {
       List<String> agents =
-          why.agents().stream().map(it -> isLabel(it, why) ? it : scope.shortName(it)).toList();
+          NameOrder.shown(why.agents()).stream()
+              .map(it -> isLabel(it, why) ? it : scope.shortName(it))
+              .toList();
       text =
           why.error().isEmpty()
               ? ShortNames.fitting(message, agents, columns)

@@ -5,6 +5,7 @@ import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.report.SameReason;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
@@ -47,16 +48,19 @@ public final class ErrorDetails {
   public static List<String> lines(
       Map<String, ErrorDetail> details, Scope scope, boolean verbose, TextStyle style) {
     Map<Object, List<String>> groups = new LinkedHashMap<>();
-    details.forEach(
-        (agent, it) -> {
-          if (it.stderr().isPresent() || !it.frames().isEmpty()) {
-            groups
-                .computeIfAbsent(
-                    verbose || it.errorLine().isEmpty() ? it : reasonOf(it),
-                    any -> new ArrayList<>())
-                .add(agent);
-          }
-        });
+    details.entrySet().stream()
+        .sorted(Map.Entry.comparingByKey(NameOrder.BY_VALUE))
+        .forEach(
+            entry -> {
+              ErrorDetail it = entry.getValue();
+              if (it.stderr().isPresent() || !it.frames().isEmpty()) {
+                groups
+                    .computeIfAbsent(
+                        verbose || it.errorLine().isEmpty() ? it : reasonOf(it),
+                        any -> new ArrayList<>())
+                    .add(entry.getKey());
+              }
+            });
     List<String> lines = new ArrayList<>();
     int shown = verbose ? groups.size() : Math.min(groups.size(), MOST_ERRORS);
     for (List<String> agents : List.copyOf(groups.values()).subList(0, shown)) {

@@ -5,15 +5,19 @@ import io.agentsync.cli.text.TextWidth;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.WorkerFailure.Kind;
 import io.agentsync.model.report.FanOutStage;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** The phrases that describe a gather, worded the same way on every screen. None is escaped. */
 public record GatherPhrases(GatherStatus gather) {
@@ -74,8 +78,18 @@ public record GatherPhrases(GatherStatus gather) {
   public Table.Cell leadCell(Scope scope, ShownNames names) {
     return gather.leads().isEmpty()
         ? Table.cell(Tone.MUTED, "(none)")
-        : Table.names(gather.leads().stream().map(it -> names.inTable(scope, it)).toList())
+        : Table.names(
+                NameOrder.shown(gather.leads()).stream()
+                    .map(it -> names.inTable(scope, it))
+                    .toList())
             .atLeast(8);
+  }
+
+  /** Returns the failures in the order for people: the worst first, and otherwise by name. */
+  public static Map<String, WorkerFailure> worstFirst(GatherStatus gather) {
+    Map<String, WorkerFailure> byName = new TreeMap<>(NameOrder.BY_VALUE);
+    byName.putAll(gather.failures());
+    return WorkerFailure.worstFirst(byName);
   }
 
   /** Returns the tally and the lead. */

@@ -14,6 +14,7 @@ import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.CauseTraits;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
@@ -179,7 +180,7 @@ public final class WaitingFor {
     List<String> names = shortNames(wait, wait.missing(), shown);
     // The agent that is to blame matters more than the names of the others.
     String others = wait.missing().size() > 1 ? ", +" + (wait.missing().size() - 1) : "";
-    return wait.missing().stream()
+    return NameOrder.shown(wait.missing()).stream()
         .filter(agent -> culprits.contains(new ScopedName(agent, wait.scope())))
         .filter(agent -> !reason(wait, agent).isEmpty())
         .map(agent -> wait.scope().shortName(agent) + " (" + reason(wait, agent) + ")" + others)
@@ -198,7 +199,7 @@ public final class WaitingFor {
           ? both
           : TextWidth.withoutEnd(Phrases.count(started + queued, "worker"), columns);
     }
-    List<String> workers = List.copyOf(wait.missing());
+    List<String> workers = NameOrder.shown(wait.missing());
     String reason =
         workers.stream()
             .map(it -> reason(wait, it))
@@ -232,8 +233,10 @@ public final class WaitingFor {
       UnaryOperator<String> reasonOf,
       Function<Set<String>, List<String>> names) {
     Map<String, TreeSet<String>> byReason = new LinkedHashMap<>();
-    for (String agent : missing) {
-      byReason.computeIfAbsent(reasonOf.apply(agent), its -> new TreeSet<>()).add(agent);
+    for (String agent : NameOrder.sorted(missing)) {
+      byReason
+          .computeIfAbsent(reasonOf.apply(agent), its -> new TreeSet<>(NameOrder.BY_VALUE))
+          .add(agent);
     }
     // Before another group, agents without a reason would seem to share the reason of that group.
     TreeSet<String> unexplained = byReason.remove("");
@@ -283,7 +286,7 @@ public final class WaitingFor {
   private static List<String> shortNames(
       WaitStatus wait, Collection<String> agents, ShownNames shown) {
     List<String> names = new ArrayList<>();
-    for (String agent : agents) {
+    for (String agent : NameOrder.shown(agents)) {
       names.add(shown.inTable(wait.scope(), agent));
     }
     return names;

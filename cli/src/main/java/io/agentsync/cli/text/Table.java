@@ -1,5 +1,6 @@
 package io.agentsync.cli.text;
 
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -88,7 +89,7 @@ public final class Table {
 
   /** Returns a cell with as many names as fit, and the number of the others. */
   public static Cell names(Collection<String> names) {
-    List<String> all = List.copyOf(names);
+    List<String> all = NameOrder.shown(names);
     return new Cell(
         Tone.PLAIN, Phrases.listOr("-", all), columns -> TextWidth.fitting(all, columns));
   }

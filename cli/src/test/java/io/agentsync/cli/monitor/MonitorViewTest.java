@@ -424,7 +424,7 @@ class MonitorViewTest {
   @Test
   void theTableIsThatOfList() {
     List<WaitStatus> points =
-        SyncPointOrder.PROBLEMS.sort(Snapshots.barriers(BUSY), List.of(), NOW);
+        SyncPointOrder.PROBLEMS.sort(Snapshots.barriers(BUSY), List.of(), NOW, true);
     List<String> list = new ListReport("", NOW, List.of(), points, List.of()).table(UNICODE);
     int rows = 1 + points.size();
     assertThat(screen(busy(), 200, 50).subList(3, 3 + rows))

@@ -107,9 +107,9 @@ class RenderTest {
         WaitStatus.barrier(waiting("overdue", NOW.minusSeconds(10), NOW.minusSeconds(3)));
     WaitStatus older =
         WaitStatus.barrier(waiting("older", NOW.minusSeconds(60), NOW.plusSeconds(3)));
-    assertThat(SyncPointOrder.PROBLEMS.sort(List.of(older, overdue), List.of(), NOW))
+    assertThat(SyncPointOrder.PROBLEMS.sort(List.of(older, overdue), List.of(), NOW, true))
         .containsExactly(overdue, older);
-    assertThat(SyncPointOrder.DEADLINE.sort(List.of(older, overdue), List.of(), NOW))
+    assertThat(SyncPointOrder.DEADLINE.sort(List.of(older, overdue), List.of(), NOW, true))
         .containsExactly(overdue, older);
     ListReport list = new ListReport("/store", NOW, List.of(), List.of(overdue, older), List.of());
     assertThat(list.table(new TextStyle(false, false, OptionalInt.empty())))

@@ -98,7 +98,8 @@ class ScreensTest {
             STORE,
             ScreenStore.NOW,
             survey.explanations(),
-            SyncPointOrder.PROBLEMS.sort(survey.points(), survey.explanations(), ScreenStore.NOW),
+            SyncPointOrder.PROBLEMS.sort(
+                survey.points(), survey.explanations(), ScreenStore.NOW, true),
             List.of());
     Report worst =
         new DiagnosesReport(

@@ -16,6 +16,7 @@ import io.agentsync.model.SyncResult;
 import io.agentsync.model.report.PhasePosition;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.text.LoggerNames;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
@@ -166,7 +167,7 @@ public final class Member {
           "Agent {} has passed {} without {}, which its list of the team lacks. If that list is wrong, restart the team with the right one.",
           waits.agent(),
           waits.context.scope().inLog(result.syncId()),
-          Phrases.some(removed));
+          Phrases.some(NameOrder.sorted(removed)));
     }
   }
 

@@ -24,6 +24,7 @@ import io.agentsync.model.report.Cancellation;
 import io.agentsync.model.report.PhaseStatus;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.text.LoggerNames;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import java.util.HashMap;
 import java.util.List;
@@ -160,7 +161,7 @@ record TeamFinder(ScopeContext context, String agent, List<String> phases, Set<S
                   agent,
                   Phrases.some(phases),
                   Phrases.some(others.members()),
-                  Phrases.list(running, "is", "are"),
+                  Phrases.list(NameOrder.sorted(running), "is", "are"),
                   wayOut,
                   context.location()));
     }

@@ -362,8 +362,7 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
                 .formatted(
                     lost.size() == 1 ? "1 result is" : lost.size() + " results are", lost.get(0)),
             "resume %s %s, which repeats the workers whose results are lost"
-                .formatted(
-                    jobs.size() == 1 ? "job" : "the jobs", Phrases.some(List.copyOf(jobs)))));
+                .formatted(jobs.size() == 1 ? "job" : "the jobs", Phrases.some(jobs))));
   }
 
   private static Map<String, ResultReference> largeResultsOf(

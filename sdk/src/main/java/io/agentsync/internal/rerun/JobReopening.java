@@ -41,6 +41,7 @@ import io.agentsync.model.report.ReopenReport;
 import io.agentsync.model.report.ReopenReport.Effect;
 import io.agentsync.model.report.ReopenReport.Item;
 import io.agentsync.model.report.Reopened;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.ReplayPhrases;
 import io.agentsync.model.text.Scope;
@@ -267,7 +268,9 @@ public record JobReopening(
     String known =
         all.isEmpty()
             ? "The job has no gathers."
-            : "The job has %s.".formatted(Phrases.some(all.stream().map(JournalName::id).toList()));
+            : "The job has %s."
+                .formatted(
+                    Phrases.some(NameOrder.sorted(all.stream().map(JournalName::id).toList())));
     throw new InvalidRequestException(
         "There is no gather \"%s\" in %s. %s".formatted(wanted.id(), place, known));
   }

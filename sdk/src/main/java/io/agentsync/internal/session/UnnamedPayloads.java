@@ -5,6 +5,7 @@ import io.agentsync.internal.view.RecentlyUsed;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.text.NameOrder;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -29,7 +30,10 @@ final class UnnamedPayloads {
       return;
     }
     List<String> others =
-        result.payloads().keySet().stream().filter(it -> !named.contains(it)).sorted().toList();
+        result.payloads().keySet().stream()
+            .filter(it -> !named.contains(it))
+            .sorted(NameOrder.BY_VALUE)
+            .toList();
     if (others.isEmpty() || !reported.add(point.id())) {
       return;
     }

@@ -17,6 +17,7 @@ import io.agentsync.model.Names;
 import io.agentsync.model.Straggler;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
+import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Text;
 import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
@@ -209,7 +210,7 @@ public final class Barrier extends Generation {
   @Override
   void timeout(Timeout record) {
     if (deadlines.running(record.deadline()).isPresent()) {
-      Optional<String> reason = Optional.of("still missing: " + String.join(", ", missing()));
+      Optional<String> reason = Optional.of("still missing: " + Phrases.list(missing()));
       end =
           new End(
               SyncOutcome.TIMED_OUT,
@@ -440,7 +441,7 @@ public final class Barrier extends Generation {
         failed.add(arrival.agent());
       }
     }
-    String names = String.join(", ", failed);
+    String names = Phrases.list(failed);
     if (spec.rule() instanceof CompletionRule.Quorum quorum) {
       String whyNot = failed.isEmpty() ? "" : "; failed: " + names;
       String without = excusedWords().map(absent -> "; " + absent.toString()).orElse("");

@@ -12,7 +12,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Formats the lists, counts, durations and sizes in messages. */
+/**
+ * Formats the lists, counts, durations and sizes in messages. Names are listed as {@link
+ * NameOrder#shown} orders them.
+ */
 public final class Phrases {
 
   // These limits keep a sentence about a large team readable.
@@ -23,7 +26,7 @@ public final class Phrases {
 
   /** Returns {@code a, b, c}. */
   public static String list(Collection<String> names) {
-    return String.join(", ", names);
+    return String.join(", ", NameOrder.shown(names));
   }
 
   /** Returns {@code a, b, c}, or {@code none} if the list is empty. */
@@ -35,12 +38,14 @@ public final class Phrases {
   public static String first(Collection<String> names, int most) {
     return names.size() <= most
         ? listOr("-", names)
-        : list(names.stream().limit(most).toList()) + ", +" + (names.size() - most);
+        : list(NameOrder.shown(names).stream().limit(most).toList())
+            + ", +"
+            + (names.size() - most);
   }
 
   /** Returns {@code a, b and c}. */
   public static String and(Collection<String> names) {
-    List<String> all = List.copyOf(names);
+    List<String> all = NameOrder.shown(names);
     int last = all.size() - 1;
     return last < 1 ? list(all) : list(all.subList(0, last)) + " and " + all.get(last);
   }
@@ -55,7 +60,7 @@ public final class Phrases {
     if (names.size() <= FEW && more == 0) {
       return and(names);
     }
-    List<String> first = names.stream().limit(FEW - 1).toList();
+    List<String> first = NameOrder.shown(names).stream().limit(FEW - 1).toList();
     return "%s and %d more".formatted(list(first), more + names.size() - first.size());
   }
 
@@ -66,7 +71,7 @@ public final class Phrases {
 
   /** Returns a phrase such as {@code 2 other agents: a, b}, shortened if the list is long. */
   public static String others(Collection<String> names) {
-    String shown = names.stream().limit(MOST_NAMES).collect(Collectors.joining(", "));
+    String shown = list(NameOrder.shown(names).stream().limit(MOST_NAMES).toList());
     return count(names.size(), "other agent")
         + ": "
         + shown
@@ -168,6 +173,6 @@ public final class Phrases {
   public static String few(Collection<String> names) {
     return names.size() <= FEW
         ? list(names)
-        : some(names.stream().limit(2).toList(), names.size() - 2L);
+        : some(NameOrder.shown(names).stream().limit(2).toList(), names.size() - 2L);
   }
 }

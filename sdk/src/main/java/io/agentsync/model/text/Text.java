@@ -186,17 +186,17 @@ public record Text(List<Part> parts) implements CharSequence {
   public static Text agents(Collection<String> names, long more) {
     return names.isEmpty() && more == 0
         ? EMPTY
-        : new Text(List.of(new Agents(Scope.NONE, List.copyOf(names), more, Optional.empty())));
+        : new Text(List.of(new Agents(Scope.NONE, NameOrder.shown(names), more, Optional.empty())));
   }
 
   /** Returns the first agents and the number of the others, as {@link Phrases#first} does. */
   public static Text firstAgents(Collection<String> names, int most) {
-    return new Text(List.of(new Agents(Scope.NONE, List.copyOf(names), 0, Optional.of(most))));
+    return new Text(List.of(new Agents(Scope.NONE, NameOrder.shown(names), 0, Optional.of(most))));
   }
 
   /** Returns another kind of {@link #list} of agents. */
   public static Text agents(Collection<String> names, Function<List<String>, String> phrase) {
-    return list(names.stream().map(Text::agent).toList(), phrase);
+    return list(NameOrder.shown(names).stream().map(Text::agent).toList(), phrase);
   }
 
   /** Appends another sentence, with a space between the two unless one of them is empty. */

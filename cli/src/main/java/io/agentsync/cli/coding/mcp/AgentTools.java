@@ -31,6 +31,7 @@ import io.agentsync.model.report.UnwritableStore;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitRepair;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.ShellWord;
 import io.agentsync.model.text.Text;
@@ -154,7 +155,8 @@ final class AgentTools {
       return jobs.isEmpty()
           ? ""
           : " It exists in %s %s, so pass the argument `job`."
-              .formatted(jobs.size() == 1 ? "job" : "the jobs", Phrases.some(jobs));
+              .formatted(
+                  jobs.size() == 1 ? "job" : "the jobs", Phrases.some(NameOrder.sorted(jobs)));
     } catch (AgentSyncException e) {
       // The first error matters more than this hint.
       return "";
@@ -202,7 +204,7 @@ final class AgentTools {
     Survey points = reports.surveyWithAgents();
     List<Explanation> causes = CheckIns.optional(points.explanations());
     List<WaitStatus> shown =
-        SyncPointOrder.PROBLEMS.sort(points.points(), causes, now).stream()
+        SyncPointOrder.PROBLEMS.sort(points.points(), causes, now, false).stream()
             .limit(MOST_SYNC_POINTS)
             .map(it -> it.withFailures(points.agents()))
             .toList();

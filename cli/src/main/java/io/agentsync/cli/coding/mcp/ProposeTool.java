@@ -6,6 +6,7 @@ import io.agentsync.model.Proposal;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Text;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,7 @@ record ProposeTool(
                   without,
                   point.missing().isEmpty() || !point.open()
                       ? ""
-                      : " Missing: %s.".formatted(String.join(", ", point.missing())),
+                      : " Missing: %s.".formatted(Phrases.list(point.missing())),
                   waitingTool(proposal)));
     }
     agents.register(agent, call);

@@ -16,6 +16,7 @@ import io.agentsync.model.Names;
 import io.agentsync.model.NearNames;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
@@ -93,7 +94,7 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
             .toList();
     if (!jobs.isEmpty()) {
       return "; it is registered in %s %s, so name the job with --job"
-          .formatted(jobs.size() == 1 ? "job" : "the jobs", Phrases.some(jobs));
+          .formatted(jobs.size() == 1 ? "job" : "the jobs", Phrases.some(NameOrder.sorted(jobs)));
     }
     List<String> near =
         NearNames.of(agent, survey.agents().stream().map(AgentInfo::agentId).toList());

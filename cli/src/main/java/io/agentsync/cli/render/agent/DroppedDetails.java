@@ -2,6 +2,7 @@ package io.agentsync.cli.render.agent;
 
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,7 @@ public record DroppedDetails(
   }
 
   private static List<String> missing(Set<String> before, Set<String> after) {
-    return before.stream().filter(it -> !after.contains(it)).sorted().toList();
+    return before.stream().filter(it -> !after.contains(it)).sorted(NameOrder.BY_VALUE).toList();
   }
 
   /** Names what was dropped, and says how to keep it. */

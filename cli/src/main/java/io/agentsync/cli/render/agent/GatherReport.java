@@ -3,6 +3,7 @@ package io.agentsync.cli.render.agent;
 import io.agentsync.cli.render.CauseLines;
 import io.agentsync.cli.render.ErrorDetails;
 import io.agentsync.cli.render.GatherFields;
+import io.agentsync.cli.render.GatherPhrases;
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.render.SyncPointMark;
 import io.agentsync.cli.text.JsonFields;
@@ -25,6 +26,7 @@ import io.agentsync.model.report.Outcomes;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.GatherWords;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
@@ -191,8 +193,7 @@ public record GatherReport(
     lines.add(
         style.plain(
             Text.format(
-                "Succeeded (%d%s): %s",
-                status.succeeded().size(), of, names(inOrder(status.succeeded())))));
+                "Succeeded (%d%s): %s", status.succeeded().size(), of, names(succeeded()))));
     if (outcome.canceled()) {
       addNames(lines, style, "No result", status.failures().keySet());
       return;
@@ -223,7 +224,7 @@ public record GatherReport(
   /** Returns one line for each distinct reason, with the workers that share it. */
   private List<Text> failureLines() {
     Map<WorkerFailure, List<String>> byReason = new LinkedHashMap<>();
-    WorkerFailure.worstFirst(status.failures())
+    GatherPhrases.worstFirst(status)
         .forEach(
             (worker, failure) ->
                 byReason
@@ -265,6 +266,14 @@ public record GatherReport(
     List<String> arranged = new ArrayList<>(new TreeSet<>(agents));
     arranged.replaceAll(it -> workers.contains(it) ? next.next() : it);
     return arranged;
+  }
+
+  /** The workers of a fan-out keep the order of their inputs, even if that is alphabetical. */
+  private List<String> succeeded() {
+    List<String> all = inOrder(status.succeeded());
+    return all.stream().anyMatch(it -> names.isWorker(outcome.scope(), it))
+        ? all
+        : NameOrder.ifAlphabetical(all, it -> it);
   }
 
   private GatherWords words() {

@@ -30,6 +30,7 @@ import io.agentsync.model.report.Remark;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
@@ -218,7 +219,8 @@ public final class DiagnosisText {
         !wait.calledOff() && diagnosis.participants().stream().anyMatch(this::inRegistry);
     Table table =
         registry ? new Table("AGENT", "ARRIVAL", "REGISTRY") : new Table("AGENT", "ARRIVAL");
-    for (Participant each : diagnosis.participants()) {
+    for (Participant each :
+        NameOrder.ifAlphabetical(diagnosis.participants(), Participant::agent)) {
       Table.Cell name = Table.cell(Text.agent(each.agent()).in(wait.scope()));
       if (registry) {
         table.row(name, arrival(each), registration(each));

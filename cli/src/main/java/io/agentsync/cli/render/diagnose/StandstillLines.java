@@ -10,6 +10,7 @@ import io.agentsync.model.report.Standstill.QuietTeam;
 import io.agentsync.model.report.Standstill.StuckAgent;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.UnwritableStore;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
@@ -83,7 +84,7 @@ record StandstillLines(Standstill found, Instant now) {
       return "";
     }
     return " If "
-        + Phrases.some(others)
+        + Phrases.some(NameOrder.sorted(others))
         + (others.size() == 1
             ? " is stuck, remove what is blocking it, or restart it."
             : " are stuck, remove what is blocking them, or restart them.");

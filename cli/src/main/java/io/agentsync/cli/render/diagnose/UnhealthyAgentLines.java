@@ -6,6 +6,7 @@ import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.HealthProblem;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
@@ -20,8 +21,9 @@ record UnhealthyAgentLines(String store, List<AgentTrouble> agents) {
     if (agents.isEmpty()) {
       return List.of();
     }
+    List<AgentTrouble> byName = NameOrder.within(agents, it -> it.name().scope(), AgentTrouble::id);
     List<String> lines = new ArrayList<>();
-    for (AgentTrouble agent : agents.subList(0, Math.min(most, agents.size()))) {
+    for (AgentTrouble agent : byName.subList(0, Math.min(most, agents.size()))) {
       String what = agent.died() ? " is dead" : ": " + agent.message();
       String when =
           agent.died()

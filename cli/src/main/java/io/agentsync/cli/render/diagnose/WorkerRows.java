@@ -10,6 +10,7 @@ import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.WorkerFailure.Kind;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Text;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -99,7 +100,7 @@ final class WorkerRows {
 
   private void failures(Kind kind, Tone tone) {
     List<String> workers =
-        WorkerFailure.worstFirst(gather.failures()).keySet().stream()
+        GatherPhrases.worstFirst(gather).keySet().stream()
             .filter(it -> failure(it).kind() == kind)
             .toList();
     add(workers, tone, kind.name().toLowerCase(Locale.ROOT), this::reason);
@@ -119,7 +120,7 @@ final class WorkerRows {
   private void add(
       Collection<String> workers, Tone tone, String word, Function<String, Table.Cell> details) {
     int shown = verbose || workers.size() <= MOST_LISTED ? workers.size() : BusyStore.EXAMPLES;
-    workers.stream()
+    NameOrder.shown(workers).stream()
         .limit(shown)
         .forEach(
             worker ->

@@ -14,6 +14,7 @@ import io.agentsync.model.report.JobStory.Fault;
 import io.agentsync.model.report.JobStory.Span;
 import io.agentsync.model.report.JobStory.Wait;
 import io.agentsync.model.report.JobStory.Work;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Text;
@@ -249,7 +250,8 @@ final class JobStoryText {
     if (!gather && !wait.point().missing().isEmpty()) {
       notes.add(
           "missing: "
-              + Phrases.first(wait.point().missing().stream().map(words::name).toList(), 2));
+              + Phrases.first(
+                  NameOrder.shown(wait.point().missing()).stream().map(words::name).toList(), 2));
     } else if (status.state() == SyncState.COMPLETED && !isStep(wait)) {
       wait.last()
           .filter(status.arrived()::contains)

@@ -11,6 +11,7 @@ import io.agentsync.model.report.Round;
 import io.agentsync.model.report.Round.Phase;
 import io.agentsync.model.report.Round.State;
 import io.agentsync.model.report.Round.Turn;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Secrets;
 import io.agentsync.model.text.StoredPayload;
@@ -122,7 +123,9 @@ public final class RoundWords {
   }
 
   public String heading(Round round) {
-    return "Round " + round.number() + (oneTeam ? "" : " of " + String.join(", ", round.team()));
+    return "Round "
+        + round.number()
+        + (oneTeam ? "" : " of " + String.join(", ", NameOrder.sorted(round.team())));
   }
 
   public String name(Round round, Phase phase) {

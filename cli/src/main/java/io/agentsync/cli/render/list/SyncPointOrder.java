@@ -6,6 +6,7 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.NameOrder;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -35,23 +36,24 @@ public enum SyncPointOrder {
 
   private static final List<SyncState> STATES = List.of(SyncState.values());
 
-  private static final Comparator<Key<?>> BY_KEY =
-      Comparator.<Key<?>>comparingInt(Key::rank)
-          .thenComparing(Key::time)
-          .thenComparing(Key::id)
-          .thenComparing(Key::run);
-
   /** Sorts sync points. Among the problems, those with blocked agents come first. */
-  public List<WaitStatus> sort(List<WaitStatus> points, List<Explanation> causes, Instant now) {
-    List<WaitStatus> sorted = sort(points, point -> point, now);
+  public List<WaitStatus> sort(
+      List<WaitStatus> points, List<Explanation> causes, Instant now, boolean forPeople) {
+    List<WaitStatus> sorted = sort(points, point -> point, now, forPeople);
     return this == PROBLEMS ? new WaitingFor(sorted, causes).urgentFirst(sorted) : sorted;
   }
 
   /** Sorts things that are each about one sync point. Those without the key come last. */
-  public <T> List<T> sort(List<T> things, Function<T, WaitStatus> point, Instant now) {
+  public <T> List<T> sort(
+      List<T> things, Function<T, WaitStatus> point, Instant now, boolean forPeople) {
+    Comparator<String> names = forPeople ? NameOrder.BY_VALUE : Comparator.naturalOrder();
     return things.stream()
         .map(thing -> key(thing, point.apply(thing), now))
-        .sorted(BY_KEY)
+        .sorted(
+            Comparator.<Key<T>>comparingInt(Key::rank)
+                .thenComparing(Key::time)
+                .thenComparing(Key::id, names)
+                .thenComparing(Key::run, names))
         .map(Key::thing)
         .toList();
   }

@@ -15,6 +15,7 @@ import io.agentsync.model.CleanupReport.Kind;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.report.TrimmedJobs;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -116,7 +117,8 @@ public record CleanupSummary(
     return !verbose && items.size() > BusyStore.MOST_LISTED;
   }
 
-  private void rows(Table table, Function<Item, String> action, List<Item> items) {
+  private void rows(Table table, Function<Item, String> action, List<Item> all) {
+    List<Item> items = NameOrder.within(all, Item::kind, Item::id);
     if (isSummarized(items)) {
       byNoun(items).forEach((noun, its) -> examples(table, action.apply(its.get(0)), its, noun));
     } else {

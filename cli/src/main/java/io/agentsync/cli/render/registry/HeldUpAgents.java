@@ -11,6 +11,7 @@ import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Withdrawals;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
@@ -157,7 +158,7 @@ public record HeldUpAgents(WaitStatus point, List<AgentTrouble> agents, Set<Stri
   public String advice() {
     return "%s failed after a wait that did not succeed. %s before you restart %s:"
         .formatted(
-            Phrases.some(agents.stream().map(it -> it.name().label()).toList()),
+            Phrases.some(NameOrder.sorted(agents.stream().map(it -> it.name().label()).toList())),
             culprits.isEmpty() ? "Fix the cause of that wait" : "Check " + Phrases.some(culprits),
             agents.size() == 1 ? "it" : "them");
   }

@@ -6,6 +6,7 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Secrets;
+import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -67,7 +68,7 @@ final class ProfileLines {
   }
 
   private static List<String> lines(String label, Collection<String> values, TextStyle style) {
-    String text = String.join(", ", values);
+    String text = Phrases.list(values);
     return text.isEmpty() ? List.of() : style.wrap(style.plain("  " + label + ": " + text), 4);
   }
 }

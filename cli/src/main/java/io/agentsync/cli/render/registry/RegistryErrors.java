@@ -6,6 +6,7 @@ import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Text;
@@ -50,7 +51,7 @@ public final class RegistryErrors {
         .map(
             it ->
                 Text.of(
-                    Phrases.some(it.getValue()),
+                    Phrases.some(NameOrder.sorted(it.getValue())),
                     " failed: ",
                     Text.quote(FreeText.inOneLine(it.getKey()))))
         .toList();

@@ -8,6 +8,7 @@ import io.agentsync.model.Liveness;
 import io.agentsync.model.RegistryStats;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Roster;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +47,7 @@ record AgentNumbers(RegistryStats numbers, long canceled) {
           style.plain(
               "Capabilities: "
                   + capabilities().entrySet().stream()
+                      .sorted(Map.Entry.comparingByKey(NameOrder.BY_VALUE))
                       .map(each -> each.getKey() + " (" + each.getValue() + ")")
                       .collect(Collectors.joining(", "))));
     }

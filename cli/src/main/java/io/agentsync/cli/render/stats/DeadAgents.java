@@ -7,6 +7,7 @@ import io.agentsync.cli.text.Tone;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,8 +32,8 @@ final class DeadAgents {
                 it.info().status() != AgentStatus.ERROR
                     && it.info().status() != AgentStatus.INACTIVE)
         .sorted(
-            Comparator.comparing(
-                (AgentEntry it) -> it.info().lastSeen(), Comparator.reverseOrder()))
+            Comparator.comparing((AgentEntry it) -> it.info().lastSeen(), Comparator.reverseOrder())
+                .thenComparing(it -> it.info().agentId(), NameOrder.BY_VALUE))
         .forEach(
             it ->
                 byProcess

@@ -4,6 +4,7 @@ import io.agentsync.cli.render.BusyStore;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
@@ -33,7 +34,7 @@ public record HealthSummary(List<HealthRow> rows, int hidden) {
     // From here on, the first problem of a line stands for that line.
     List<HealthProblem> firsts = new ArrayList<>();
     IdentityHashMap<HealthProblem, List<HealthProblem>> lines = new IdentityHashMap<>();
-    for (List<HealthProblem> line : heldUp.lines(problems)) {
+    for (List<HealthProblem> line : heldUp.lines(byName(problems))) {
       firsts.add(line.get(0));
       lines.put(line.get(0), line);
     }
@@ -46,6 +47,12 @@ public record HealthSummary(List<HealthRow> rows, int hidden) {
       hidden -= shown.stream().mapToInt(List::size).sum();
     }
     return new HealthSummary(rows, hidden);
+  }
+
+  /** Sorts the agents that are listed together. Every other problem keeps its rank. */
+  private static List<HealthProblem> byName(List<HealthProblem> problems) {
+    return NameOrder.within(
+        problems, it -> it.kind() == Kind.AGENT ? it.scope() : it, HealthProblem::id);
   }
 
   /** Gives each problem a row, but the jobs that have failed for one reason share theirs. */

@@ -9,6 +9,7 @@ import io.agentsync.model.report.SameReason;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.Survey;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
@@ -170,7 +171,7 @@ public final class HeldUpProblems {
     Set<String> culprits = found.group().culprits();
     List<Text> remarks = new ArrayList<>();
     if (!others.isEmpty()) {
-      remarks.add(Text.of("so did ", Text.agents(others).in(scope)));
+      remarks.add(Text.of("so did ", Text.agents(NameOrder.sorted(others)).in(scope)));
     }
     if (!culprits.isEmpty()) {
       remarks.add(Text.format("check %s first", Text.agents(culprits).in(scope)));

@@ -11,6 +11,7 @@ import io.agentsync.model.report.ChargedWait;
 import io.agentsync.model.report.ChargedWait.Close;
 import io.agentsync.model.report.ChargedWait.Heading;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.NameOrder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,7 +36,7 @@ record LongWaits(List<ChargedWait> waits) {
           Table.shortened(Tone.STRONG, place(heading)),
           Table.cell(TimeText.exact(heading.length())),
           Table.names(
-              wait.waitedFor().stream()
+              NameOrder.shown(wait.waitedFor()).stream()
                   .map(it -> labels.of(new ScopedName(it, name.scope())))
                   .toList()),
           Table.truncated(why(wait).orElse("-")),

@@ -8,6 +8,7 @@ import io.agentsync.cli.text.Tone;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitCosts;
 import io.agentsync.model.report.WaitCosts.AtSyncPoint;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,7 +53,11 @@ record WaitedFor(WaitCosts costs) {
     Duration most = rows.get(0).time;
     Duration least = most.minus(most.dividedBy(10));
     List<String> names =
-        rows.stream().filter(it -> it.time.compareTo(least) >= 0).map(Row::name).sorted().toList();
+        rows.stream()
+            .filter(it -> it.time.compareTo(least) >= 0)
+            .map(Row::name)
+            .sorted(NameOrder.BY_VALUE)
+            .toList();
     String total =
         names.size() == 1
             ? TimeText.exact(most) + " in total"

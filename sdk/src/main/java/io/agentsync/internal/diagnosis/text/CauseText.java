@@ -27,6 +27,7 @@ import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.report.CauseWords;
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
@@ -548,16 +549,17 @@ public record CauseText(
 
   /** Returns {@code a, b and c}, shortened if the list is long. */
   Text some(NameList names) {
+    List<String> known = NameOrder.sorted(names.known());
     return names.cut()
         ? Text.of(
-            Text.agents(names.known().stream().limit(FIRST_OF_MANY).toList(), Phrases::list),
-            " and others")
-        : Text.agents(names.known());
+            Text.agents(known.stream().limit(FIRST_OF_MANY).toList(), Phrases::list), " and others")
+        : Text.agents(known);
   }
 
   /** Returns {@code a, b, c}, as far as a journal would keep it. */
   Text all(NameList names) {
-    return Text.agents(names.known(), it -> new NameList(it, names.cut()).joined())
+    return Text.agents(
+            NameOrder.sorted(names.known()), it -> new NameList(it, names.cut()).joined())
         .shortened(CauseFacts::line);
   }
 }

@@ -5,6 +5,7 @@ import io.agentsync.internal.diagnosis.facts.TrackRecord;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Text;
 import java.util.ArrayList;
@@ -73,7 +74,7 @@ final class DeadlockExits {
             "%s %s continue without %s at %s%s:",
             let,
             Text.agents(status.arrived()),
-            Text.agents(excuse ? stuck : status.missing()),
+            Text.agents(excuse ? NameOrder.sorted(stuck) : status.missing()),
             status.syncId(),
             point.gather().isPresent()
                 ? ", which gives up " + Phrases.count(resultsLost(point, agents), "result")

@@ -9,6 +9,7 @@ import io.agentsync.internal.diagnosis.reason.EarlierWait.RunReused;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.TeamMismatch;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Withdrew;
 import io.agentsync.internal.diagnosis.reason.Style;
+import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.text.ReplayPhrases;
@@ -45,7 +46,7 @@ record EarlierWaitText(CauseText text) {
                 it ->
                     it.known().size() <= SMALL_TEAM
                         && !it.cut()
-                        && it.joined().contentEquals(text.all(it)));
+                        && CauseFacts.line(it.joined()).equals(it.joined()));
     return refused(
         reason,
         "team",

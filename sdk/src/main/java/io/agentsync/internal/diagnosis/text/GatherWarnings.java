@@ -15,6 +15,7 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Outcomes;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
@@ -139,7 +140,7 @@ public final class GatherWarnings {
       return Optional.empty();
     }
     List<Text> running = new ArrayList<>();
-    for (String worker : gather.status().point().missing()) {
+    for (String worker : NameOrder.shown(gather.status().point().missing())) {
       Optional.ofNullable(gather.evidence().get(worker))
           .filter(
               any -> !gather.unstarted().contains(worker) && !gather.stopping().contains(worker))
@@ -268,7 +269,7 @@ public final class GatherWarnings {
             Text.format(
                 "\"%s\" had no room left for %s, so %s.%s",
                 point.syncId(),
-                Text.agents(workers),
+                Text.agents(NameOrder.sorted(workers)),
                 EndedAgentText.wayOut(limit),
                 limit == Limit.JOURNAL && point.generation() > Gather.NUMBER
                     ? " " + SUPERSEDED

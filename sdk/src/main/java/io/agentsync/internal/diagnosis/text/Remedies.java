@@ -20,6 +20,7 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.RepeatedPhase;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
@@ -124,7 +125,8 @@ public final class Remedies {
       steps.add(
           Advice.manual(
               Text.format(
-                  "Also restart %s, which ended after a failed wait.", Text.agents(alone))));
+                  "Also restart %s, which ended after a failed wait.",
+                  Text.agents(NameOrder.sorted(alone)))));
     }
     if (alone.size() < ended.size()) {
       steps.add(

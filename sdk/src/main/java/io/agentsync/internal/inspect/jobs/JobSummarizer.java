@@ -22,6 +22,7 @@ import io.agentsync.model.report.JobSummary.Why;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
@@ -183,7 +184,10 @@ record JobSummarizer(
 
   private Optional<Note> stoppedMembers() {
     List<String> names =
-        job.verdict().stoppedMembers().stream().map(JobAgent::name).sorted().toList();
+        job.verdict().stoppedMembers().stream()
+            .map(JobAgent::name)
+            .sorted(NameOrder.BY_VALUE)
+            .toList();
     if (names.isEmpty()) {
       return Optional.empty();
     }
@@ -306,7 +310,9 @@ record JobSummarizer(
     return Optional.of(
         note(
             Severity.INFO,
-            Text.of(Text.agents(names.stream().map(Programs::inWords).toList()), doing),
+            Text.of(
+                Text.agents(NameOrder.sorted(names).stream().map(Programs::inWords).toList()),
+                doing),
             Set.copyOf(names)));
   }
 

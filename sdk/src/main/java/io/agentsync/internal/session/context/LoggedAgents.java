@@ -3,9 +3,11 @@ package io.agentsync.internal.session.context;
 import io.agentsync.internal.view.RecentlyUsed;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Programs;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -42,11 +44,12 @@ public final class LoggedAgents {
 
   /** Lists some of the agents, each with its job. */
   public String of(Collection<JournalName> agents) {
-    return Phrases.some(
+    List<String> names =
         agents.stream()
             .sorted()
             .map(it -> name(it) + it.space().run().map(job -> " of job " + job).orElse(""))
             .distinct()
-            .toList());
+            .toList();
+    return Phrases.some(NameOrder.ifAlphabetical(names, it -> it));
   }
 }

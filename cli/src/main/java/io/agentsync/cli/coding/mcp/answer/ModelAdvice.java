@@ -5,6 +5,7 @@ import io.agentsync.model.SyncResult;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.CauseTraits;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +59,7 @@ final class ModelAdvice {
     return absent.isEmpty()
         ? ""
         : " If the team can continue without %s, call propose first."
-            .formatted(Phrases.and(absent));
+            .formatted(Phrases.and(NameOrder.sorted(absent)));
   }
 
   private static <T extends Action> Optional<T> first(Class<T> type, List<Explanation> causes) {
