@@ -29,6 +29,7 @@ import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
@@ -249,7 +250,8 @@ final class RegistryCommand extends Subcommand<ExitCode> {
     List<AgentEntry> running = split.getOrDefault(true, List.of());
     if (!running.isEmpty()) {
       ScopedName first = running.get(0).name();
-      String names = Phrases.some(running.stream().map(it -> it.name().label()).toList());
+      String names =
+          Phrases.some(NameOrder.sorted(running.stream().map(it -> it.name().label()).toList()));
       call.messages()
           .printNote(
               running.size() == 1
@@ -306,13 +308,16 @@ final class RegistryCommand extends Subcommand<ExitCode> {
     call.messages()
         .printNote(
             "Check %s, then run the program again. If an agent is no longer needed, deregister it:"
-                .formatted(Phrases.some(agents.stream().map(it -> it.name().label()).toList())));
+                .formatted(
+                    Phrases.some(
+                        NameOrder.sorted(agents.stream().map(it -> it.name().label()).toList()))));
     call.messages().printNote(Text.of("  ", call.command(first.scope(), "deregister", first.id())));
   }
 
   /** Deregistering a member would not keep its team from waiting for it. */
   private void adviseOnMembers(List<AgentEntry> members) {
-    String names = Phrases.some(members.stream().map(it -> it.name().label()).toList());
+    String names =
+        Phrases.some(NameOrder.sorted(members.stream().map(it -> it.name().label()).toList()));
     call.messages()
         .printNote(
             "Check and restart %s. A member rejoins where its team is. If one is gone for good, restart the team with a list that lacks it."
@@ -333,7 +338,8 @@ final class RegistryCommand extends Subcommand<ExitCode> {
       call.messages()
           .printNote(
               "To continue %s %s, run the program again with the same job ID."
-                  .formatted(jobs.size() == 1 ? "job" : "the jobs", Phrases.some(jobs)));
+                  .formatted(
+                      jobs.size() == 1 ? "job" : "the jobs", Phrases.some(NameOrder.sorted(jobs))));
     }
   }
 

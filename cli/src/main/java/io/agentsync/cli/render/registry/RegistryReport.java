@@ -23,6 +23,7 @@ import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.Team;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
@@ -64,11 +65,16 @@ public record RegistryReport(
     boolean verbose)
     implements Report {
 
-  private static final Comparator<AgentEntry> PROBLEMS_FIRST =
+  private static final Comparator<AgentEntry> BY_STATE =
       Comparator.comparing(AgentEntry::calledOff)
           .thenComparingInt(agent -> agent.info().status() == AgentStatus.ERROR ? 0 : 1)
-          .thenComparing(agent -> LivenessMark.of(agent.info().liveness()))
-          .thenComparing(agent -> agent.info().agentId());
+          .thenComparing(agent -> LivenessMark.of(agent.info().liveness()));
+
+  private static final Comparator<AgentEntry> PROBLEMS_FIRST =
+      BY_STATE.thenComparing(agent -> agent.info().agentId());
+
+  private static final Comparator<AgentEntry> FOR_PEOPLE =
+      BY_STATE.thenComparing(agent -> agent.info().agentId(), NameOrder.BY_VALUE);
 
   private static final Comparator<AgentEntry> LATEST_FIRST =
       Comparator.comparing((AgentEntry agent) -> agent.info().lastSeen()).reversed();
@@ -144,7 +150,7 @@ public record RegistryReport(
     List<AgentEntry> current =
         agents.stream()
             .filter(it -> !isPast(it))
-            .sorted(Comparator.comparing(this::urgency))
+            .sorted(Comparator.comparing(this::urgency).thenComparing(FOR_PEOPLE))
             .toList();
     List<AgentEntry> finished = current.stream().filter(RegistryReport::finished).toList();
     boolean summary = finished.size() > BusyStore.MOST_LISTED;
@@ -153,7 +159,7 @@ public record RegistryReport(
     int firstPast = 1 + rows.size();
     agents.stream()
         .filter(this::isPast)
-        .sorted(LATEST_FIRST)
+        .sorted(LATEST_FIRST.thenComparing(FOR_PEOPLE))
         .limit(agents.size() > ONE_SCREEN ? BusyStore.EXAMPLES : ONE_SCREEN)
         .forEach(rows::add);
     Table whole = Table.of(columns, rows);
@@ -249,7 +255,7 @@ public record RegistryReport(
   /** Returns what the stalled agents are doing, followed by an empty line. */
   private List<String> evidence(TextStyle style) {
     Map<String, List<String>> alike = new LinkedHashMap<>();
-    for (AgentEntry agent : agents) {
+    for (AgentEntry agent : agents.stream().sorted(FOR_PEOPLE).toList()) {
       if (progress.stalled(agent) && !progress.isSuspended(agent)) {
         progress
             .around(agent)
