@@ -94,7 +94,8 @@ record WaitedFor(WaitCosts costs) {
   }
 
   List<String> table(AgentLabels labels, TextStyle style) {
-    List<Row> rows = rows(labels.byRole(costs.byAgent().keySet()));
+    List<Row> rows =
+        NameOrder.within(rows(labels.byRole(costs.byAgent().keySet())), Row::time, Row::name);
     if (rows.isEmpty()) {
       return List.of();
     }
