@@ -96,6 +96,13 @@ class GivenUpWaitTest {
   }
 
   @Test
+  void sp21_theTimeAfterTheCauseSaysWhenTheWaitWasGivenUp() {
+    knowing(STEP, waitAt("p", "ann", PAIR)).cancel(false);
+    time.advance(Duration.ofSeconds(28));
+    assertThat(run("diagnose p").out()).contains("): the wait at p was given up, 28s ago\n");
+  }
+
+  @Test
   void sp06_theListShowsNobodyAsAwaited() {
     knowing(STEP, waitAt("p", "ann", PAIR)).cancel(false);
     assertThat(run("list").out()).containsPattern("ABORTED +p +1 gave up +- ");

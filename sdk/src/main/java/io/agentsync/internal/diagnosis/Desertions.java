@@ -64,6 +64,30 @@ public final class Desertions {
     return Text.format("%s: %s", words.message(), words.evidenceWithChain());
   }
 
+  /** Returns the cause for an observer, who does not know how the wait has ended. */
+  public static Explanation withEnding(Explanation found) {
+    Cause it = found.cause();
+    String ending = ": the wait at %s was given up".formatted(it.syncId());
+    Cause cause =
+        new Cause(
+            it.kind(),
+            it.severity(),
+            it.run(),
+            it.agents(),
+            it.blocked(),
+            it.syncIds(),
+            it.syncId(),
+            it.since(),
+            it.over(),
+            it.message() + ending,
+            it.evidence(),
+            it.waits(),
+            it.remedies());
+    CauseWords words = found.words().withMessage(Text.of(found.words().message(), ending));
+    return new Explanation(
+        cause, words, found.scope(), found.advice(), found.key(), found.secondary(), found.gist());
+  }
+
   private static Explanation explain(KnownCause known, Scope scope, Wait wait, Instant end) {
     RootCause root = withWait(known.cause(), wait);
     CauseText text = text(known.with(root), scope);

@@ -120,7 +120,8 @@ public final class Diagnosis {
       causes = Stream.concat(Stream.of(each.to(audience)), causes.stream()).toList();
       explained.add(GatherRemarks.UNCOLLECTED);
     }
-    Optional<Explanation> givenUp = point.desertion().flatMap(Desertion::cause);
+    Optional<Explanation> givenUp =
+        point.desertion().flatMap(Desertion::cause).map(Desertions::withEnding);
     if (givenUp.isPresent() && point.ownDesertion().isPresent()) {
       findings.stream()
           .filter(

@@ -1,5 +1,6 @@
 package io.agentsync.internal.inspect.health;
 
+import io.agentsync.internal.diagnosis.Desertions;
 import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.inspect.Examination;
@@ -145,7 +146,10 @@ public final class StoreSurveyor {
           keep.accept(each);
         },
         job -> keep.accept(job.diagnoses()));
-    List<Explanation> givenUp = Desertion.news(deserted.stream(), time.now().wall());
+    List<Explanation> givenUp =
+        Desertion.news(deserted.stream(), time.now().wall()).stream()
+            .map(Desertions::withEnding)
+            .toList();
     return new Diagnoses(
         found,
         Stream.concat(worstFirst(pass.causes).stream(), givenUp.stream()).toList(),
