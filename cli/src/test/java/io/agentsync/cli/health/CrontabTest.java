@@ -108,7 +108,8 @@ class CrontabTest {
     Moment then = new Moment(Instant.now().minus(Duration.ofHours(28)), Optional.empty(), 0);
     Tool.on(store).by(() -> then).run("step", "s", "--job", "digest", "--", "echo", "a");
     assertThat(mails("jobs"))
-        .containsExactly("Job digest has not completed in the last 24 hours.\n");
+        .containsExactly(
+            "Job digest has not run in the last 24 hours, or its latest run did not complete.\n");
 
     night("sync-diag step s -- echo a");
     assertThat(mails("jobs")).as("after a run that only replays").isEmpty();
