@@ -288,7 +288,8 @@ final class RegistryCommand extends Subcommand<ExitCode> {
     List<AgentEntry> busy = split.getOrDefault(true, List.of());
     if (!busy.isEmpty()) {
       ScopedName first = busy.get(0).name();
-      String names = Phrases.some(NameOrder.sorted(busy.stream().map(it -> it.name().label()).toList()));
+      String names =
+          Phrases.some(NameOrder.sorted(busy.stream().map(it -> it.name().label()).toList()));
       call.messages()
           .printNote(
               busy.size() == 1

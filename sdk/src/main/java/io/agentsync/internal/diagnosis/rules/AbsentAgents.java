@@ -265,7 +265,8 @@ public final class AbsentAgents {
         || FailedBlockRules.threw(agent).or(() -> FailedBlockRules.passedOn(agent)).isPresent()
         || EndedAgentRules.placeOfDeath(agent).isPresent()
         || last.filter(it -> !it.openAt(horizon) && !isHeldByAProcess(id)).isPresent()
-        || last.filter(it -> it.caller().isThreadOrStage() && Present.hasEnded(id, it, at)).isPresent();
+        || last.filter(it -> it.caller().isThreadOrStage() && Present.hasEnded(id, it, at))
+            .isPresent();
   }
 
   /** Returns the barrier at which an agent has given up, if it has done nothing since but end. */
