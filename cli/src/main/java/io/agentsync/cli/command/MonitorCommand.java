@@ -40,7 +40,7 @@ import picocli.CommandLine.Option;
 
         In a pipe, or with TERM=dumb, the monitor prints the current state, then what has changed
         between two polls, and one line after each poll. With -q, it omits that line. Generations
-        that succeed between two polls may only be counted. To see them all, use `explain`.
+        that succeed between two polls may only be counted. To see them all, use `explain ID -v`.
 
         The monitor never changes the store.
         """)
@@ -102,6 +102,9 @@ final class MonitorCommand extends Subcommand<ExitCode> {
         hasScreen() && count.isEmpty()
             ? call.store().awaitDirectory(duration.orElse(ChronoUnit.CENTURIES.getDuration()))
             : Duration.ZERO;
+    if (!waited.isZero()) {
+      call.store().awaitJob();
+    }
     MonitorLimits limits = new MonitorLimits(count, duration.map(it -> it.minus(waited)));
     try (AgentSynchronizer synchronizer = call.store().openForReport();
         PollingThread polling =

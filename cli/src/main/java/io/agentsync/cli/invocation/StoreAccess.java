@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Opens the store that the user named, and refuses jobs and sync points that are not in it. */
 public final class StoreAccess {
   private static final Duration PAUSE = Duration.ofMillis(250);
+  private static final Duration UNTIL_JOB = Duration.ofSeconds(5);
 
   private final Invocation call;
   private final Console console;
@@ -60,21 +62,37 @@ public final class StoreAccess {
     if (limit.isZero() || !call.storeLocation().given()) {
       return Duration.ZERO;
     }
+    try (AgentSynchronizer probe = openIn(call.scope())) {
+      if (!probe.admin().isMissingDirectory()) {
+        return Duration.ZERO;
+      }
+      call.messages()
+          .printNote(
+              "sync-diag: waiting for an agent to create the store at %s (set by %s); Ctrl-C stops waiting"
+                  .formatted(probe.location(), setting()));
+      return await(() -> !probe.admin().isMissingDirectory(), limit);
+    }
+  }
+
+  /** Gives the agent that has just created the store a moment to create the user's job too. */
+  public void awaitJob() {
+    if (call.scope().isJob()) {
+      try (AgentSynchronizer probe = openIn(call.scope())) {
+        await(
+            () -> !probe.admin().locationExists() || probe.admin().jobs().exists(call.scope()),
+            UNTIL_JOB);
+      }
+    }
+  }
+
+  private static Duration await(BooleanSupplier done, Duration limit) {
     long began = System.nanoTime();
     Duration waited = Duration.ZERO;
-    try (AgentSynchronizer probe = openIn(call.scope())) {
-      if (probe.admin().isMissingDirectory()) {
-        call.messages()
-            .printNote(
-                "sync-diag: waiting for an agent to create the store at %s (set by %s)"
-                    .formatted(probe.location(), setting()));
-      }
-      while (probe.admin().isMissingDirectory()
-          && waited.compareTo(limit) < 0
-          && !Thread.currentThread().isInterrupted()) {
-        LockSupport.parkNanos(Collections.min(List.of(PAUSE, limit.minus(waited))).toNanos());
-        waited = Duration.ofNanos(System.nanoTime() - began);
-      }
+    while (!done.getAsBoolean()
+        && waited.compareTo(limit) < 0
+        && !Thread.currentThread().isInterrupted()) {
+      LockSupport.parkNanos(Collections.min(List.of(PAUSE, limit.minus(waited))).toNanos());
+      waited = Duration.ofNanos(System.nanoTime() - began);
     }
     return waited;
   }

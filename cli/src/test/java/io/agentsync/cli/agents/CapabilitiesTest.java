@@ -64,7 +64,10 @@ class CapabilitiesTest {
       textBlock =
           """
           version=7.3.1                 | version=7.3.1
+          max_tokens=4096               | max_tokens=4096
           db_password=two words         | db_password=***
+          pwd=1234                      | pwd=***
+          clientSecretValue=abc         | clientSecretValue=***
           url=https://ann:hunter22@host | url=https://ann:***@host
           """)
   void verboseShowsMetadataWithoutSecrets(String given, String shown) {

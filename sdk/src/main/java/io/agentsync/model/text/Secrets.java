@@ -31,6 +31,9 @@ public final class Secrets {
           "(?i)(?:%s|key|pass|passphrase|credential|auth|authorization|bearer|cookie|jwt|_pat|_pw|dsn)s?(?![a-z])"
               .formatted(Passwords.SECRET_WORDS));
 
+  private static final Pattern PASSWORD_NAME =
+      Pattern.compile("(?i)(?:%s|_pass|secret)$".formatted(Passwords.PASSWORD_WORDS));
+
   /** Variables that only say where a secret is, or whose it is. */
   private static final Pattern HARMLESS_VARIABLE =
       Pattern.compile(
@@ -173,7 +176,12 @@ public final class Secrets {
 
   /** Masks a value as {@link #mask} does, or entirely if its name says that it is a secret. */
   public static String maskValue(String name, String value) {
-    return isSecret(name, value) ? MASK : mask(value);
+    // The patterns for variables expect underscores between words, and exempt the shell's PWD.
+    String words = "_" + name.replaceAll("(?<=[a-z\\d])(?=[A-Z])", "_");
+    boolean isCount = value.matches("\\d{1,7}");
+    return PASSWORD_NAME.matcher(words).find() || (isSecret(words, value) && !isCount)
+        ? MASK
+        : mask(value);
   }
 
   private void add(String value, List<Form> plainWords) {

@@ -5,11 +5,13 @@ import io.agentsync.cli.text.TextWidth;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Secrets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -53,13 +55,14 @@ final class ProfileLines {
 
   static List<String> ofMetadata(AgentInfo agent, TextStyle style) {
     List<String> entries = new ArrayList<>();
-    new TreeMap<>(agent.metadata())
-        .forEach(
-            (name, value) -> {
-              if (!name.startsWith(OF_LIBRARY)) {
-                entries.add(FreeText.inOneLine(name + "=" + shown(name, value)));
-              }
-            });
+    Map<String, String> sorted = new TreeMap<>(NameOrder.BY_VALUE);
+    sorted.putAll(agent.metadata());
+    sorted.forEach(
+        (name, value) -> {
+          if (!name.startsWith(OF_LIBRARY)) {
+            entries.add(FreeText.inOneLine(name + "=" + shown(name, value)));
+          }
+        });
     return lines("metadata", entries, style);
   }
 
