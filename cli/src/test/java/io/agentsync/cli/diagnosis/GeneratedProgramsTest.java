@@ -124,7 +124,8 @@ class GeneratedProgramsTest {
 
   /** Each of these programs gives up or fails in a way that few others do. */
   @ParameterizedTest
-  @ValueSource(longs = {114, 569, 410_026, 530_002, 540_148, 540_934, 540_966, 541_052, 541_181})
+  @ValueSource(
+      longs = {114, 569, 410_026, 530_002, 540_148, 540_934, 540_966, 541_052, 541_181, 910_014})
   void aRareWayOfGivingUpIsExplained(long seed) throws Exception {
     assertThat(violation(seed, RandomProgram::runsThatGiveUp)).isEmpty();
   }

@@ -49,13 +49,22 @@ final class LiveCauses {
     boolean includes(ShownCause shown) {
       List<Set<String>> alike =
           causes.stream()
-              .filter(it -> it.cause().kind() == shown.kind() || isHiddenByDeadline(it))
+              .filter(
+                  it ->
+                      it.cause().kind() == shown.kind()
+                          || isHiddenByDeadline(it)
+                          || mayHide(it, shown))
               .map(it -> it.cause().agents())
               .toList();
       return shown.kind() != CauseKind.DEADLINE_NEAR
           && shown.kind() != CauseKind.DEADLINE_PASSED
           && alike.stream().anyMatch(shown.agents()::containsAll)
           && shown.agents().stream().allMatch(it -> alike.stream().anyMatch(s -> s.contains(it)));
+    }
+
+    /** For an agent that is missing from several waits, the tool shows only the worst reason. */
+    private static boolean mayHide(Root root, ShownCause shown) {
+      return shown.kind() == CauseKind.GONE_ON && root.where().syncIds().size() > 1;
     }
 
     @Override
