@@ -118,7 +118,7 @@ record RunningAgentText(CauseText text) {
               Text.of(text.over() ? "had" : text.have(), " sent no heartbeat", action(reason))),
           Text.of(evidence, "; it wrote to the store after that", lastWrite(reason)),
           Text.format(
-              "If %s %s stopped or %s hanging, restart %s. Otherwise, have %s run sync-diag heartbeat every 10 seconds",
+              "If %s %s stopped or %s hanging, restart %s. Otherwise, have %s run sync-diag's heartbeat command every 10 seconds",
               text.agents(), text.have(), text.are(), text.toRestart(text.them()), text.them()));
     }
     Advice check =
