@@ -158,6 +158,7 @@ class OperatorsTest {
       soon(() -> assertThat(isNotified(idle, notifier)).isFalse());
 
       idle.create(POINT).append(List.of(new byte[1]));
+      notifyOwnSession(idle, notifier);
 
       assertThat(notifier.await(Duration.ofSeconds(10))).containsExactly(POINT);
       noise.join();
@@ -180,8 +181,12 @@ class OperatorsTest {
             .formatted(name));
   }
 
-  private static boolean isNotified(JournalStore store, Notifier notifier) {
+  private static void notifyOwnSession(JournalStore store, Notifier notifier) {
     notifier.notifySessions(Set.of(store.sessions().get(0).id()), POINT);
+  }
+
+  private static boolean isNotified(JournalStore store, Notifier notifier) {
+    notifyOwnSession(store, notifier);
     return notifier.await(Duration.ofMillis(800)).contains(POINT);
   }
 
