@@ -134,9 +134,15 @@ class DownMembersTest {
         site.time.advance(Duration.ofMillis(100));
         Thread.sleep(10);
       }
-      site.time.advance(Duration.ofSeconds(20));
+      // The members record the end of their wait in the background, which counts as progress.
+      String screen = "";
+      while (!screen.contains("has been quiet")) {
+        site.time.advance(Duration.ofSeconds(20));
+        Thread.sleep(10);
+        screen = out("diagnose");
+      }
 
-      assertThat(out("diagnose")).contains("has been quiet").doesNotContain("not running");
+      assertThat(screen).doesNotContain("not running");
     }
   }
 

@@ -195,7 +195,8 @@ final class JobScript implements AutoCloseable {
   private boolean haveAllBeenHeard() {
     return agents.keySet().stream()
         .filter(it -> isRunning(it.scope(), it.name()))
-        .flatMap(it -> service.in(it.scope()).registry().getAgent(it.name()).stream())
+        .map(it -> service.in(it.scope()).registry().getAgent(nameOf(it.scope(), it.name())))
+        .flatMap(Optional::stream)
         .noneMatch(it -> it.liveness() == Liveness.SUSPECT);
   }
 
