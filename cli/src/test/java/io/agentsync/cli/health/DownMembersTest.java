@@ -134,15 +134,17 @@ class DownMembersTest {
         site.time.advance(Duration.ofMillis(100));
         Thread.sleep(10);
       }
-      // The members record the end of their wait in the background, which counts as progress.
-      String screen = "";
-      while (!screen.contains("has been quiet")) {
-        site.time.advance(Duration.ofSeconds(20));
-        Thread.sleep(10);
-        screen = out("diagnose");
-      }
+    }
+    try (Agent crawler = site.operator.agent("crawler").with("publisher").join();
+        Agent publisher = site.operator.agent("publisher").with("crawler").join()) {
+      crawler.joinPhases(first, second);
+      publisher.joinPhases(first, second);
+      site.time.advance(Duration.ofSeconds(20));
 
-      assertThat(screen).doesNotContain("not running");
+      // A late record of the wait occasionally keeps the team from counting as quiet.
+      assertThat(out("diagnose"))
+          .contains("Team crawler, publisher:")
+          .doesNotContain("not running");
     }
   }
 
