@@ -49,7 +49,7 @@ record UnconfirmedAnswer(
     return answer.toReport().filter(request::isToConfirm).map(Explanation::cause).toList();
   }
 
-  /** Returns those of some causes that a second read confirms, or that need no confirmation. */
+  /** Returns the causes that a second read confirms, or that need no confirmation. */
   List<Explanation> confirmed(List<Explanation> causes, WaitEvidence after) {
     return causes.stream()
         .filter(it -> !request.isToConfirm(it) || waits.confirms(it.cause(), after))

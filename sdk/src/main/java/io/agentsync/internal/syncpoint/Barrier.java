@@ -398,9 +398,9 @@ public final class Barrier extends Generation {
   }
 
   /**
-   * Returns those of some arrived agents that it depends on together: its minimum is met only with
-   * them, or they count toward its quorum. A quorum ends the wait as soon as it is met, so it never
-   * has an arrival to spare.
+   * Returns the given arrived agents that the wait depends on together: its minimum is met only
+   * with them, or they count toward its quorum. A quorum ends the wait as soon as it is met, so it
+   * never has an arrival to spare.
    */
   public Set<String> dependsOn(Set<String> agents) {
     if (spec.quorum().isPresent()) {

@@ -37,7 +37,7 @@ public record HeldUpAgents(WaitStatus point, List<AgentTrouble> agents, Set<Stri
   /** A command that exits later than this after its wait has a reason of its own. */
   private static final Duration TO_EXIT = Duration.ofSeconds(30);
 
-  /** Groups those of some registered agents. */
+  /** Groups the held-up agents among the given registered agents. */
   public static List<HeldUpAgents> amongRegistered(List<AgentEntry> unhealthy, Survey store) {
     Map<ScopedName, AgentTrouble> failures = failures(store);
     return among(
