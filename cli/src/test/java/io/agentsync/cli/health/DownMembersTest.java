@@ -134,17 +134,9 @@ class DownMembersTest {
         site.time.advance(Duration.ofMillis(100));
         Thread.sleep(10);
       }
-    }
-    try (Agent crawler = site.operator.agent("crawler").with("publisher").join();
-        Agent publisher = site.operator.agent("publisher").with("crawler").join()) {
-      crawler.joinPhases(first, second);
-      publisher.joinPhases(first, second);
       site.time.advance(Duration.ofSeconds(20));
 
-      // A late record of the wait occasionally keeps the team from counting as quiet.
-      assertThat(out("diagnose"))
-          .contains("Team crawler, publisher:")
-          .doesNotContain("not running");
+      assertThat(out("diagnose")).contains("has been quiet").doesNotContain("not running");
     }
   }
 

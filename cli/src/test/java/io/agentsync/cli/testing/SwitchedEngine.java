@@ -105,7 +105,8 @@ public final class SwitchedEngine implements JournalEngine {
     return method.getName().equals("note")
         && arguments != null
         && arguments[0] instanceof Map<?, ?> cells
-        && cells.containsKey(0);
+        && cells.values().stream()
+            .anyMatch(it -> AgentRecordCodec.decode((byte[]) it, Optional.empty()).isPresent());
   }
 
   @Override
