@@ -6,6 +6,8 @@ import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.ManualTime;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An agent from {@code register} has sent no heartbeat for over a minute. */
 class MissingHeartbeatsTest {
+
+  private static final Pattern COMMAND = Pattern.compile("seconds: sync-diag (.*?) Or ");
 
   @TempDir Path store;
 
@@ -51,7 +55,22 @@ class MissingHeartbeatsTest {
     run("status busy ACTIVE");
     run("arrive p --agent lead --with busy");
 
-    assertThat(run("diagnose p")).contains("busy has sent no heartbeat", "sync-diag heartbeat");
+    assertThat(run("diagnose p")).contains("busy has sent no heartbeat", "heartbeat busy");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " --run 7", " --job 7"})
+  void theCommandInTheCauseRemovesThatCause(String scope) {
+    run("register slow" + scope);
+    time.advance(Duration.ofSeconds(65));
+    run("status slow ACTIVE" + scope);
+    run("arrive p --agent lead --with slow" + scope);
+    Matcher advice = COMMAND.matcher(run("diagnose p" + scope));
+    assertThat(advice.find()).isTrue();
+
+    run(advice.group(1));
+
+    assertThat(run("diagnose p" + scope)).contains("slow").doesNotContain("heartbeat");
   }
 
   @Test

@@ -41,6 +41,14 @@ public sealed interface Action {
     }
   }
 
+  /** Sending a heartbeat, which the agent has to do itself. */
+  record Heartbeat(Scope scope, String agent) implements Action {
+    @Override
+    public List<String> command() {
+      return words(ScopedName.registryOf(scope), "heartbeat", agent);
+    }
+  }
+
   /** Removing the failed sync points. */
   record Cleanup(Scope scope) implements Action {
     @Override

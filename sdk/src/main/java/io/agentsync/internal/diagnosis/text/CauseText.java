@@ -12,6 +12,7 @@ import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RootCause.ForeignWaits;
 import io.agentsync.internal.diagnosis.reason.RunningAgent;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.CatchingUp;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
 import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.NeverSeen;
@@ -163,12 +164,31 @@ public record CauseText(
   /** Returns the next step as a sentence, or without a text if only a command can help. */
   public Advice advice() {
     Advice next = nextStep();
-    if (!(cause.reason() instanceof Failed failed)
-        || failed.arrivedSince().isEmpty()
-        || spent()
-        || cause.agents().isEmpty()) {
+    if (spent() || cause.agents().isEmpty()) {
       return next;
     }
+    String agent = cause.agents().iterator().next();
+    if (cause.reason() instanceof Failed it && it.arrivedSince().isPresent()) {
+      return clearError(agent).after(next.text());
+    } else if (cause.reason() instanceof NoHeartbeat it
+        && it.written().isPresent()
+        && !cause.together()) {
+      return sendHeartbeats(agent).after(next.text());
+    }
+    return next;
+  }
+
+  private Advice sendHeartbeats(String agent) {
+    Text words =
+        one()
+            ? Text.format("If %s is working, have it run this every 10 seconds:", agents())
+            : Text.format(
+                "If they are working, have each send a heartbeat every 10 seconds, as for %s:",
+                first());
+    return new Advice(words, new Action.Heartbeat(scope, agent));
+  }
+
+  private Advice clearError(String agent) {
     // The cause of a wait that has ended does not show whether the agent is still running.
     Text recovered =
         Text.format(
@@ -178,8 +198,7 @@ public record CauseText(
         one()
             ? Text.of(recovered, ", clear its status:")
             : Text.format("%s, clear each status, as for %s:", recovered, first());
-    return new Advice(clear, new Action.ClearError(scope, cause.agents().iterator().next()))
-        .after(next.text());
+    return new Advice(clear, new Action.ClearError(scope, agent));
   }
 
   private Advice nextStep() {
@@ -317,7 +336,7 @@ public record CauseText(
       case WORKING, ADVANCING, DETACHED, REJECTED, THREAD_ENDED, GARBAGE_COLLECTION, DEADLOCKED ->
           false;
       case UNKNOWN -> late && severity != Severity.INFO;
-      default -> late || reason instanceof RunningAgent.NoHeartbeat;
+      default -> late || reason instanceof NoHeartbeat;
     };
   }
 

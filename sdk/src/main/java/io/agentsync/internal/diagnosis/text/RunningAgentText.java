@@ -113,13 +113,19 @@ record RunningAgentText(CauseText text) {
             text.when(reason.sign().at()),
             progress().details());
     if (reason.written().isPresent()) {
+      // Only a gather that has ended needs the advice's one command for something else.
+      String otherwise =
+          text.spent()
+              ? ". Otherwise, have %s run the heartbeat subcommand every 10 seconds"
+                  .formatted(text.them())
+              : "";
       return new Wording(
           text.headline(
               Text.of(text.over() ? "had" : text.have(), " sent no heartbeat", action(reason))),
           Text.of(evidence, "; it wrote to the store after that", lastWrite(reason)),
           Text.format(
-              "If %s %s stopped or %s hanging, restart %s. Otherwise, have %s run sync-diag's heartbeat command every 10 seconds",
-              text.agents(), text.have(), text.are(), text.toRestart(text.them()), text.them()));
+              "If %s %s stopped or %s hanging, restart %s%s",
+              text.agents(), text.have(), text.are(), text.toRestart(text.them()), otherwise));
     }
     Advice check =
         Advice.manual(
