@@ -74,6 +74,16 @@ class MissingHeartbeatsTest {
   }
 
   @Test
+  void anEarlierGenerationKeepsThatAdvice() {
+    run("status busy ACTIVE");
+    run("arrive p --agent lead --with busy --timeout 1m");
+    time.advance(Duration.ofMinutes(2));
+    run("arrive p --agent lead --with busy --timeout 1m");
+
+    assertThat(run("diagnose p#1")).contains("restart it", "heartbeat busy");
+  }
+
+  @Test
   void anAgentThatHasWrittenNothingIsToBeRestarted() {
     assertThat(run("registry")).contains("Check busy and restart it").doesNotContain("heartbeat");
   }

@@ -50,7 +50,7 @@ final class EndedWaits {
   /** Explains a generation that is no longer the newest, so that no command can change it. */
   List<Explanation> explainEarlier(Subject earlier) {
     return FailedWaits.explain(failure(earlier).stream().toList()).stream()
-        .map(Explanation::withoutCommands)
+        .map(Explanation::withoutCommandsForWaits)
         .toList();
   }
 

@@ -33,8 +33,11 @@ public sealed interface Action {
     }
   }
 
+  /** A command about one agent, which does not depend on any wait. */
+  sealed interface ForAgent extends Action {}
+
   /** Clearing the status ERROR. Only a person can tell whether the agent has recovered. */
-  record ClearError(Scope scope, String agent) implements Action {
+  record ClearError(Scope scope, String agent) implements ForAgent {
     @Override
     public List<String> command() {
       return words(ScopedName.registryOf(scope), "status", agent, "ACTIVE");
@@ -42,7 +45,7 @@ public sealed interface Action {
   }
 
   /** Sending a heartbeat, which the agent has to do itself. */
-  record Heartbeat(Scope scope, String agent) implements Action {
+  record Heartbeat(Scope scope, String agent) implements ForAgent {
     @Override
     public List<String> command() {
       return words(ScopedName.registryOf(scope), "heartbeat", agent);

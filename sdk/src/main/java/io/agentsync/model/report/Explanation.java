@@ -117,10 +117,13 @@ public record Explanation(
         withdrawnFrom);
   }
 
-  public Explanation withoutCommands() {
-    return of(cause, words, scope, advice.stream().filter(it -> !it.hasCommand()).toList(), key)
-        .withGist(gist)
-        .with(sleeps);
+  /** Leaves out the advice whose command would change a wait. */
+  public Explanation withoutCommandsForWaits() {
+    List<Advice> kept =
+        advice.stream()
+            .filter(it -> !it.hasCommand() || it.action() instanceof Action.ForAgent)
+            .toList();
+    return of(cause, words, scope, kept, key).withGist(gist).with(sleeps);
   }
 
   /** Returns the two lines of {@link Cause#summary}, with their parts. */
