@@ -66,7 +66,13 @@ class CapabilitiesTest {
           version=7.3.1                 | version=7.3.1
           max_tokens=4096               | max_tokens=4096
           db_password=two words         | db_password=***
+          tokenLimit=4096               | tokenLimit=4096
           pwd=1234                      | pwd=***
+          passphrase=123456             | passphrase=***
+          api_key=1234567               | api_key=***
+          password_prod=123456          | password_prod=***
+          db.pw=hunter2                 | db.pw=***
+          github-pat=hunter2            | github-pat=***
           clientSecretValue=abc         | clientSecretValue=***
           url=https://ann:hunter22@host | url=https://ann:***@host
           """)

@@ -34,6 +34,10 @@ public final class Secrets {
   private static final Pattern PASSWORD_NAME =
       Pattern.compile("(?i)(?:%s|_pass|secret)$".formatted(Passwords.PASSWORD_WORDS));
 
+  /** Names such as {@code max_tokens}, whose number is an amount rather than a PIN. */
+  private static final Pattern AMOUNT_NAME =
+      Pattern.compile("(?i)_(?:tokens|keys|max|count|limit|budget|size|length|ttl)(?![a-z])");
+
   /** Variables that only say where a secret is, or whose it is. */
   private static final Pattern HARMLESS_VARIABLE =
       Pattern.compile(
@@ -177,9 +181,9 @@ public final class Secrets {
   /** Masks a value as {@link #mask} does, or entirely if its name says that it is a secret. */
   public static String maskValue(String name, String value) {
     // The patterns for variables expect underscores between words, and exempt the shell's PWD.
-    String words = "_" + name.replaceAll("(?<=[a-z\\d])(?=[A-Z])", "_");
-    boolean isCount = value.matches("\\d{1,7}");
-    return PASSWORD_NAME.matcher(words).find() || (isSecret(words, value) && !isCount)
+    String words = "_" + name.replaceAll("[-. ]|(?<=[a-z\\d])(?=[A-Z])", "_");
+    boolean isAmount = value.matches("\\d{1,7}") && AMOUNT_NAME.matcher(words).find();
+    return PASSWORD_NAME.matcher(words).find() || (isSecret(words, value) && !isAmount)
         ? MASK
         : mask(value);
   }
