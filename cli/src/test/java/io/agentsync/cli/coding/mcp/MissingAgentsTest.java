@@ -166,6 +166,16 @@ class MissingAgentsTest {
   }
 
   @Test
+  void nothingFollowsACommandOnItsLine() {
+    checkIn("b");
+    registry.updateAgentStatus("b", AgentStatus.ERROR, "no disk");
+    client.skip(Duration.ofSeconds(1));
+    client.synchronizer().arrive("other", "b", Set.of("b"), SyncOptions.builder().build());
+
+    assertThat(meet("b")).contains(" status b ACTIVE\n");
+  }
+
+  @Test
   void extendIsRecommendedForAnAgentThatIsMakingProgress_whenTheDeadlineIsNear() {
     arrived("a", "b", Duration.ofMinutes(57), Duration.ofHours(1));
     checkIn("b");

@@ -16,12 +16,17 @@ final class ModelAdvice {
 
   private ModelAdvice() {}
 
-  /** Returns a cause and its remedy, followed by a space. */
+  /** Returns a cause and its remedy, followed by a space, or by a new line after a command. */
   static String withAdvice(Cause cause) {
     List<String> summary = cause.summary();
-    return summary.get(1).isEmpty()
-        ? summary.get(0) + " "
-        : "%s Advice for your user: %s ".formatted(summary.get(0), summary.get(1));
+    String advice = summary.get(1);
+    if (advice.isEmpty()) {
+      return summary.get(0) + " ";
+    }
+    boolean endsWithCommand =
+        cause.remedies().stream()
+            .anyMatch(it -> !it.command().isEmpty() && advice.endsWith(it.line()));
+    return summary.get(0) + " Advice for your user: " + advice + (endsWithCommand ? "\n" : " ");
   }
 
   /** Returns the response to a wait whose job is canceled. */
