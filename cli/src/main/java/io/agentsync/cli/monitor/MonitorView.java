@@ -15,6 +15,7 @@ import io.agentsync.cli.text.TextWrapper;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.SyncState;
+import io.agentsync.model.report.Action;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitDiagnosis;
@@ -118,7 +119,10 @@ public final class MonitorView {
         .orElse(0);
   }
 
-  /** Returns the first command among the remedies for the selected sync point. */
+  /**
+   * Returns the first command among the remedies for the selected sync point. It skips those for an
+   * agent, which would hide a fault unless the agent really is working.
+   */
   private Optional<String> remedy() {
     List<WaitStatus> points = points();
     int selected = selection(points);
@@ -126,7 +130,11 @@ public final class MonitorView {
         ? Optional.empty()
         : state.causes().stream()
             .filter(it -> !it.cause().over() && it.concerns(points.get(selected)))
-            .flatMap(it -> it.cause().remedies().stream())
+            .flatMap(
+                it ->
+                    it.advice().stream()
+                        .filter(step -> !(step.action() instanceof Action.ForAgent))
+                        .map(it::remedy))
             .filter(remedy -> !remedy.command().isEmpty())
             .map(Remedy::line)
             .findFirst();

@@ -24,6 +24,9 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Action;
+import io.agentsync.model.report.Advice;
+import io.agentsync.model.report.CauseWords;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.Remark;
 import io.agentsync.model.report.ScopedName;
@@ -32,6 +35,7 @@ import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
+import io.agentsync.model.text.WaitKind;
 import io.agentsync.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -357,7 +361,21 @@ class MonitorViewTest {
         .anyMatch(line -> line.matches("  ~ SYNCING +build .*"));
   }
 
-  private static MonitorState reviewerDied(int causes) {
+  @Test
+  void theCommandToCopyIsNotOneThatSpeaksForAnAgent() {
+    Action.Target wait = new Action.Target(WaitKind.BARRIER, Scope.NONE, "review", 7);
+    MonitorState state =
+        reviewerDied(
+            1,
+            new Advice("Run:", new Action.Heartbeat(Scope.NONE, "reviewer")),
+            new Advice("Or run:", new Action.Force(wait)));
+    ViewControls controls = ViewControls.initial().selecting(Optional.of(id("review")));
+    MonitorView view = new MonitorView(state, controls, NOW, "", new ScreenSize(80, 24), UNICODE);
+
+    assertThat(view.range().remedy()).contains("sync-diag force 'review#7'");
+  }
+
+  private static MonitorState reviewerDied(int causes, Advice... advice) {
     Cause died =
         new Cause(
             CauseKind.DIED,
@@ -377,7 +395,8 @@ class MonitorViewTest {
         new Survey(
             Optional.empty(),
             Snapshots.barriers(BUSY[0], REVIEW),
-            Collections.nCopies(causes, Explanation.of(died, Scope.NONE)),
+            Collections.nCopies(
+                causes, Explanation.of(died, CauseWords.of(died), Scope.NONE, List.of(advice), "")),
             List.of());
     return MonitorState.of("/srv/agents")
         .take(new PollResult.Snapshot(NOW, survey, List.of(), Optional.empty()));
