@@ -100,11 +100,8 @@ final class MonitorCommand extends Subcommand<ExitCode> {
     }
     Duration waited =
         hasScreen() && count.isEmpty()
-            ? call.store().awaitDirectory(duration.orElse(ChronoUnit.CENTURIES.getDuration()))
+            ? call.store().awaitDirectoryAndJob(duration.orElse(ChronoUnit.CENTURIES.getDuration()))
             : Duration.ZERO;
-    if (!waited.isZero()) {
-      call.store().awaitJob();
-    }
     MonitorLimits limits = new MonitorLimits(count, duration.map(it -> it.minus(waited)));
     try (AgentSynchronizer synchronizer = call.store().openForReport();
         PollingThread polling =

@@ -74,14 +74,20 @@ public final class StoreAccess {
     }
   }
 
-  /** Gives the agent that has just created the store a moment to create the user's job too. */
-  public void awaitJob() {
-    if (call.scope().isJob()) {
-      try (AgentSynchronizer probe = openIn(call.scope())) {
-        await(
-            () -> !probe.admin().locationExists() || probe.admin().jobs().exists(call.scope()),
-            UNTIL_JOB);
-      }
+  /**
+   * Like {@link #awaitDirectory}, and then gives the agent that has just created the store a moment
+   * to create the user's job too.
+   */
+  public Duration awaitDirectoryAndJob(Duration limit) {
+    Duration waited = awaitDirectory(limit);
+    if (waited.isZero() || !call.scope().isJob()) {
+      return waited;
+    }
+    try (AgentSynchronizer probe = openIn(call.scope())) {
+      return waited.plus(
+          await(
+              () -> !probe.admin().locationExists() || probe.admin().jobs().exists(call.scope()),
+              Collections.min(List.of(UNTIL_JOB, limit.minus(waited)))));
     }
   }
 
