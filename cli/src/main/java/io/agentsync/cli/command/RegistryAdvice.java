@@ -20,6 +20,7 @@ import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -82,13 +83,14 @@ record RegistryAdvice(Invocation call, ProgressMark progress, Optional<Survey> s
     }
   }
 
-  /** Gives advice on the agents to which it applies, if there are any, and returns the others. */
+  /** Gives advice on the agents to which it applies, sorted by name, and returns the others. */
   private static List<AgentEntry> advise(
       List<AgentEntry> agents, Predicate<AgentEntry> applies, Consumer<List<AgentEntry>> advice) {
     List<AgentEntry> chosen = new ArrayList<>();
     List<AgentEntry> others = new ArrayList<>();
     agents.forEach(it -> (applies.test(it) ? chosen : others).add(it));
     if (!chosen.isEmpty()) {
+      chosen.sort(Comparator.comparing(it -> it.name().label(), NameOrder.BY_VALUE));
       advice.accept(chosen);
     }
     return others;
@@ -111,7 +113,7 @@ record RegistryAdvice(Invocation call, ProgressMark progress, Optional<Survey> s
     return agents.stream().filter(it -> !heldUp.contains(it.name())).toList();
   }
 
-  /** Returns whether an agent is still running, and may have arrived after its error. */
+  /** Returns whether an agent counts as alive, and may have arrived after its error. */
   private boolean mayHaveRecovered(AgentEntry agent) {
     return agent.info().status() == AgentStatus.ERROR
         && agent.info().liveness() == Liveness.ALIVE
@@ -121,10 +123,11 @@ record RegistryAdvice(Invocation call, ProgressMark progress, Optional<Survey> s
 
   private void onRecovered(List<AgentEntry> agents) {
     print(
-        names(agents)
+        "Unless "
+            + names(agents)
             + (agents.size() == 1
-                ? " is still running. Unless it has recovered, fix the error and restart it. If it has, clear its status:"
-                : " are still running. Unless they have recovered, fix the errors and restart them. If one has, clear its status, for example:"));
+                ? " has recovered, fix the error and restart it. If it has, clear its status:"
+                : " have recovered, fix the errors and restart them. If one has, clear its status, for example:"));
     ScopedName first = agents.get(0).name();
     printCommand(first.scope(), "status", first.id(), "ACTIVE");
   }
@@ -180,7 +183,7 @@ record RegistryAdvice(Invocation call, ProgressMark progress, Optional<Survey> s
   }
 
   private static String names(List<AgentEntry> agents) {
-    return Phrases.some(NameOrder.sorted(agents.stream().map(it -> it.name().label()).toList()));
+    return Phrases.some(agents.stream().map(it -> it.name().label()).toList());
   }
 
   private void printCommandForFirst(List<AgentEntry> agents, String subcommand) {

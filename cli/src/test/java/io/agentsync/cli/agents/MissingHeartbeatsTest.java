@@ -73,6 +73,19 @@ class MissingHeartbeatsTest {
     assertThat(run("diagnose p" + scope)).contains("slow").doesNotContain("heartbeat");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"registry", "diagnose p"})
+  void theExampleIsForTheAgentThatIsNamedFirst(String command) {
+    run("register w10");
+    run("register w2");
+    time.advance(Duration.ofSeconds(65));
+    run("status w10 ACTIVE");
+    run("status w2 ACTIVE");
+    run("arrive p --agent lead --with w2,w10");
+
+    assertThat(run(command)).contains("w2 and w10", "heartbeat w2");
+  }
+
   @Test
   void anEarlierGenerationKeepsThatAdvice() {
     run("status busy ACTIVE");

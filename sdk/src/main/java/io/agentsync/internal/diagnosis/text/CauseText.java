@@ -167,7 +167,7 @@ public record CauseText(
     if (spent() || cause.agents().isEmpty()) {
       return next;
     }
-    String agent = cause.agents().iterator().next();
+    String agent = NameOrder.sorted(cause.agents()).get(0);
     if (cause.reason() instanceof Failed it && it.arrivedSince().isPresent()) {
       return clearError(agent).after(next.text());
     } else if (cause.reason() instanceof NoHeartbeat it
@@ -184,7 +184,7 @@ public record CauseText(
             ? Text.format("If %s is working, have it run this every 10 seconds:", agents())
             : Text.format(
                 "If they are working, have each send a heartbeat every 10 seconds, as for %s:",
-                first());
+                Text.agent(agent));
     return new Advice(words, new Action.Heartbeat(scope, agent));
   }
 
@@ -197,7 +197,7 @@ public record CauseText(
     Text clear =
         one()
             ? Text.of(recovered, ", clear its status:")
-            : Text.format("%s, clear each status, as for %s:", recovered, first());
+            : Text.format("%s, clear each status, as for %s:", recovered, Text.agent(agent));
     return new Advice(clear, new Action.ClearError(scope, agent));
   }
 
