@@ -67,6 +67,8 @@ class CapabilitiesTest {
           max_tokens=4096               | max_tokens=4096
           db_password=two words         | db_password=***
           tokenLimit=4096               | tokenLimit=4096
+          auth_port=8443                | auth_port=8443
+          pin=1234                      | pin=***
           pwd=1234                      | pwd=***
           passphrase=123456             | passphrase=***
           api_key=1234567               | api_key=***

@@ -32,11 +32,12 @@ public final class Secrets {
               .formatted(Passwords.SECRET_WORDS));
 
   private static final Pattern PASSWORD_NAME =
-      Pattern.compile("(?i)(?:%s|_pass|secret)$".formatted(Passwords.PASSWORD_WORDS));
+      Pattern.compile("(?i)(?:%s|_pass|_pin|passcode|secret)$".formatted(Passwords.PASSWORD_WORDS));
 
-  /** Names such as {@code max_tokens}, whose number is an amount rather than a PIN. */
-  private static final Pattern AMOUNT_NAME =
-      Pattern.compile("(?i)_(?:tokens|keys|max|count|limit|budget|size|length|ttl)(?![a-z])");
+  /** Names such as {@code max_tokens}, whose number is a figure or a setting rather than a PIN. */
+  private static final Pattern FIGURE_NAME =
+      Pattern.compile(
+          "(?i)_(?:tokens|keys|max|count|limit|budget|usage|rate|size|length|ttl|timeout|port|version)(?![a-z])");
 
   /** Variables that only say where a secret is, or whose it is. */
   private static final Pattern HARMLESS_VARIABLE =
@@ -182,8 +183,8 @@ public final class Secrets {
   public static String maskValue(String name, String value) {
     // The patterns for variables expect underscores between words, and exempt the shell's PWD.
     String words = "_" + name.replaceAll("[-. ]|(?<=[a-z\\d])(?=[A-Z])", "_");
-    boolean isAmount = value.matches("\\d{1,7}") && AMOUNT_NAME.matcher(words).find();
-    return PASSWORD_NAME.matcher(words).find() || (isSecret(words, value) && !isAmount)
+    boolean isFigure = value.matches("\\d{1,7}") && FIGURE_NAME.matcher(words).find();
+    return PASSWORD_NAME.matcher(words).find() || (isSecret(words, value) && !isFigure)
         ? MASK
         : mask(value);
   }
