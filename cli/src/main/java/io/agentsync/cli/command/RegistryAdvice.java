@@ -54,7 +54,7 @@ record RegistryAdvice(Invocation call, ProgressMark progress, Optional<Survey> s
     if (left.isEmpty()) {
       return;
     }
-    onOthers(left);
+    onOthers(NameOrder.within(left, AgentEntry::scope, it -> it.name().id()));
     if (agents.stream()
         .anyMatch(it -> it.info().waitingAt().isPresent() && !HealthCheck.isUnhealthy(it))) {
       print(
