@@ -48,7 +48,7 @@ public sealed interface Action {
   record Heartbeat(Scope scope, String agent) implements ForAgent {
     @Override
     public List<String> command() {
-      return words(ScopedName.registryOf(scope), "heartbeat", agent);
+      return words(scope, "heartbeat", agent);
     }
   }
 
