@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -48,6 +49,9 @@ public final class ArrivalLog {
   /** A shorter wait is recorded only when it ends, which keeps the write out of its way. */
   private static final Duration LONG_WAIT = Duration.ofSeconds(1);
 
+  /** A record is only evidence, so a slow store must not hold up the close for longer. */
+  private static final Duration TO_FINISH = Duration.ofSeconds(1);
+
   /** A call that arrives at a sync point. */
   public interface Call<T, E extends Exception> {
     T run() throws E;
@@ -58,12 +62,32 @@ public final class ArrivalLog {
     static final ScheduledExecutorService THREAD = Threads.scheduler("agent-sync-arrivals");
   }
 
+  /** Writes records on the timer's thread, and none after the store has been closed. */
+  private static final class Background implements Executor {
+    private Future<?> last = CompletableFuture.completedFuture(true);
+    private boolean closed;
+
+    @Override
+    public synchronized void execute(Runnable write) {
+      if (!closed) {
+        last = Timer.THREAD.submit(write);
+      }
+    }
+
+    /** Returns the last write, before which the thread finishes all others. */
+    synchronized Future<?> close() {
+      closed = true;
+      return last;
+    }
+  }
+
   private final JournalStore store;
   private final TimeSource time;
   private final StoreHandle handle;
   private final Scope scope;
   private final Set<JournalName> followed;
   private final Set<JournalName> rejected;
+  private final Background background;
   private volatile @Nullable ActivityLog log;
 
   public ArrivalLog(JournalStore store, TimeSource time, StoreHandle handle) {
@@ -73,6 +97,7 @@ public final class ArrivalLog {
     this.scope = handle.scope();
     this.followed = Collections.newSetFromMap(RecentlyUsed.map());
     this.rejected = Collections.newSetFromMap(RecentlyUsed.map());
+    this.background = new Background();
   }
 
   private ArrivalLog(ArrivalLog shared, Scope scope) {
@@ -82,12 +107,18 @@ public final class ArrivalLog {
     this.scope = scope;
     this.followed = shared.followed;
     this.rejected = shared.rejected;
+    this.background = shared.background;
     this.log = shared.log();
   }
 
   /** Returns the same log for the agents that a scope uses. */
   public ArrivalLog in(Scope other) {
     return other.job().equals(scope.job()) ? this : new ArrivalLog(this, other);
+  }
+
+  /** Finishes the records of futures in all scopes, so that none recreates a deleted store. */
+  public void close() {
+    Threads.await(TO_FINISH.toNanos(), background.close());
   }
 
   private JournalName journalOf(String agent) {
@@ -126,7 +157,7 @@ public final class ArrivalLog {
     } else if (isWanted(agent)) {
       arrived(agent);
       if (!arrival.isDone()) {
-        CallFuture.beforeStages(arrival).thenRunAsync(() -> arrived(agent), Timer.THREAD);
+        CallFuture.beforeStages(arrival).thenRunAsync(() -> arrived(agent), background);
       }
     }
     return arrival;

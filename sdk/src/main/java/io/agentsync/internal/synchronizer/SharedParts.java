@@ -108,7 +108,13 @@ final class SharedParts {
 
   /** Closes a view, or else the synchronizer with all of its views. */
   void close(StoreHandle owner) {
-    owner.close(this::stopReadOnlyWaitsOfClosedOwners);
+    owner.close(
+        () -> {
+          stopReadOnlyWaitsOfClosedOwners();
+          if (handle.isClosed()) {
+            arrivals.close();
+          }
+        });
   }
 
   private void stopReadOnlyWaitsOfClosedOwners() {
