@@ -98,7 +98,7 @@ public record Cause(
 
   /**
    * Returns the remedy that {@code sync-diag diagnose --fix} would run, which is the first one that
-   * has a command. The result is empty if the wait is over, the cause is not urgent, or a person
+   * repairs the wait. The result is empty if the wait is over, the cause is not urgent, or a person
    * has to decide what to do. An abort that prepares a change of team is skipped, because it only
    * helps if someone also reconfigures the agents. An agent that is merely late is never left out.
    */

@@ -120,8 +120,8 @@ public final class MonitorView {
   }
 
   /**
-   * Returns the first command among the remedies for the selected sync point. It skips those for an
-   * agent, which would hide a fault unless the agent really is working.
+   * Returns the first command among the remedies for the selected sync point. It skips commands
+   * that report on an agent's behalf, because running one by hand could hide that agent's fault.
    */
   private Optional<String> remedy() {
     List<WaitStatus> points = points();

@@ -49,7 +49,7 @@ public final class ArrivalLog {
   /** A shorter wait is recorded only when it ends, which keeps the write out of its way. */
   private static final Duration LONG_WAIT = Duration.ofSeconds(1);
 
-  /** A record is only evidence, so a slow store must not hold up the close for longer. */
+  /** Limits the wait in {@link #close}, because these records are only used for diagnoses. */
   private static final Duration TO_FINISH = Duration.ofSeconds(1);
 
   /** A call that arrives at a sync point. */
@@ -62,7 +62,7 @@ public final class ArrivalLog {
     static final ScheduledExecutorService THREAD = Threads.scheduler("agent-sync-arrivals");
   }
 
-  /** Writes records on the timer's thread, and none after the store has been closed. */
+  /** Passes writes to the timer's thread, until it is closed. */
   private static final class Background implements Executor {
     private Future<?> last = CompletableFuture.completedFuture(true);
     private boolean closed;
@@ -74,7 +74,7 @@ public final class ArrivalLog {
       }
     }
 
-    /** Returns the last write, before which the thread finishes all others. */
+    /** Returns the last write. The writes run in order, so they are all done when it is. */
     synchronized Future<?> close() {
       closed = true;
       return last;
@@ -116,7 +116,7 @@ public final class ArrivalLog {
     return other.job().equals(scope.job()) ? this : new ArrivalLog(this, other);
   }
 
-  /** Finishes the records of futures in all scopes, so that none recreates a deleted store. */
+  /** Waits briefly for the background writes, which could otherwise recreate a deleted store. */
   public void close() {
     Threads.await(TO_FINISH.toNanos(), background.close());
   }

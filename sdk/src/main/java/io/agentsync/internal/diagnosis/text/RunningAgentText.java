@@ -113,7 +113,7 @@ record RunningAgentText(CauseText text) {
             text.when(reason.sign().at()),
             progress().details());
     if (reason.written().isPresent()) {
-      // Only a gather that has ended needs the advice's one command for something else.
+      // CauseText adds the command itself, except after a gather, whose advice is about a rerun.
       String otherwise =
           text.spent()
               ? ". Otherwise, have %s run the heartbeat subcommand every 10 seconds"
