@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A program may move or delete its store as soon as it has closed it. */
 class ClosedStoreTest {
 
+  private static final Set<String> TEAM = Set.of("a", "b");
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @TempDir Path directory;
@@ -36,13 +37,25 @@ class ClosedStoreTest {
     assertThat(stores).map(ClosedStoreTest::activity).isEqualTo(atClose);
   }
 
-  private static void meetAndClose(Path store) {
-    Set<String> team = Set.of("a", "b");
-    try (AgentSynchronizer sync =
-        AgentSynchronizer.builder().store(store).durability(Durability.PROCESS).build()) {
+  @Test
+  void aWaitThatTheCloseWithdrawsHasItsEndRecorded() throws IOException {
+    try (AgentSynchronizer sync = open(directory)) {
       sync.registry().registerUnattended("a", "", List.of());
-      CompletableFuture<SyncResult> wait = sync.joinOrCreateSyncPoint("p", "a", team, TIMEOUT);
-      sync.joinOrCreateSyncPoint("p", "b", team, TIMEOUT).join().orThrow();
+      var unused = sync.joinOrCreateSyncPoint("p", "a", TEAM, TIMEOUT);
+    }
+
+    assertThat(activity(directory).lines().filter(it -> it.contains("arrived"))).hasSize(2);
+  }
+
+  private static AgentSynchronizer open(Path store) {
+    return AgentSynchronizer.builder().store(store).durability(Durability.PROCESS).build();
+  }
+
+  private static void meetAndClose(Path store) {
+    try (AgentSynchronizer sync = open(store)) {
+      sync.registry().registerUnattended("a", "", List.of());
+      CompletableFuture<SyncResult> wait = sync.joinOrCreateSyncPoint("p", "a", TEAM, TIMEOUT);
+      sync.joinOrCreateSyncPoint("p", "b", TEAM, TIMEOUT).join().orThrow();
       wait.join().orThrow();
     }
   }

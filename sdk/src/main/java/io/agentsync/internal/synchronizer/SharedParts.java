@@ -108,13 +108,11 @@ final class SharedParts {
 
   /** Closes a view, or else the synchronizer with all of its views. */
   void close(StoreHandle owner) {
-    owner.close(
-        () -> {
-          stopReadOnlyWaitsOfClosedOwners();
-          if (handle.isClosed()) {
-            arrivals.close();
-          }
-        });
+    owner.close(this::stopReadOnlyWaitsOfClosedOwners);
+    if (owner.equals(handle)) {
+      // This comes last, because the withdrawals end waits too, and must not be delayed.
+      arrivals.close();
+    }
   }
 
   private void stopReadOnlyWaitsOfClosedOwners() {
