@@ -71,6 +71,8 @@
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
+    <!-- AssertJ and Mockito ask for different versions. -->
+    <byte-buddy.version>1.18.3</byte-buddy.version>
     <curator.version>5.9.0</curator.version>
     <jackson.version>3.1.10</jackson.version>
     <!-- The latest available patch release of the TOML and YAML modules. -->
@@ -81,6 +83,7 @@
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>5.14.4</junit.version>
     <langchain4j.version>1.24.0</langchain4j.version>
+    <mockito.version>5.24.0</mockito.version>
     <!-- ZooKeeper depends on an older version that has known vulnerabilities. -->
     <netty.version>4.1.142.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
@@ -165,6 +168,11 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.bytebuddy</groupId>
+        <artifactId>byte-buddy</artifactId>
+        <version>${byte-buddy.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.curator</groupId>

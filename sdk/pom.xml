@@ -56,6 +56,13 @@
       <version>3.3.2</version>
       <scope>test</scope>
     </dependency>
+    <!-- Applications mock the library's classes in their own tests. -->
+    <dependency>
+      <groupId>org.mockito</groupId>
+      <artifactId>mockito-core</artifactId>
+      <version>${mockito.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>

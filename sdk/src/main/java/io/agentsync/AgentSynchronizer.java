@@ -4,7 +4,6 @@ import io.agentsync.admin.StoreAdmin;
 import io.agentsync.internal.agent.StartedCommands;
 import io.agentsync.internal.barrier.Barriers;
 import io.agentsync.internal.naming.ShortIds;
-import io.agentsync.internal.synchronizer.RememberedResults;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -650,11 +649,6 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   public boolean extendSync(String syncId, Duration by, @Nullable String reason) {
     return repair(syncId, new SyncRepair.Extend(by, Optional.ofNullable(reason))).effective();
-  }
-
-  /** A method, so that an agent can still be created with a mock of this class. */
-  void tellCleanupsTo(RememberedResults results) {
-    context.tellCleanupsTo(results);
   }
 
   /**

@@ -18,6 +18,7 @@ import io.agentsync.model.ResultType;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.Timeouts;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -104,8 +105,14 @@ public abstract class SynchronizedAgent {
     this.name = Names.require("agent ID", name);
     this.synchronizer = Arguments.require("synchronizer", synchronizer);
     this.results = new RememberedResults(name);
-    synchronizer.tellCleanupsTo(results);
-    AgentObjects.add(synchronizer.location(), synchronizer.context.scope(), name);
+    // Users' tests may pass a mock. It has no context, and a test can stub and verify only public
+    // methods, so any further call here would break some of those tests.
+    if (synchronizer.run().isEmpty()) {
+      AgentObjects.add(synchronizer.location(), Scope.NONE, name);
+    }
+    if (synchronizer.context != null) {
+      synchronizer.context.addAgent(name, results);
+    }
   }
 
   /**

@@ -82,7 +82,10 @@ public final class RememberedResults {
     public void attach(CompletableFuture<SyncResult> wait) {
       attached = true;
       future = wait;
-      CallFuture.beforeStages(wait).whenComplete((value, failure) -> end(this, value));
+      // Any other future comes from a user's test, and may be a mock that supports no stages.
+      if (wait instanceof CallFuture) {
+        CallFuture.beforeStages(wait).whenComplete((value, failure) -> end(this, value));
+      }
     }
 
     /** Forgets a call that was refused before it had a future. */

@@ -8,6 +8,7 @@ import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.SpecCache;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.StoreSession;
+import io.agentsync.internal.session.context.AgentObjects;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -172,10 +173,11 @@ public final class ScopeContext {
     shared.programs.remove(scope(), run);
   }
 
-  /** Lets the cleanups of this synchronizer drop the results of an agent in this scope. */
-  public void tellCleanupsTo(RememberedResults agent) {
-    agent.belongTo(scope());
-    shared.remembered.add(agent);
+  /** Notes a new agent object in this scope, and lets this synchronizer's cleanups drop results. */
+  public void addAgent(String name, RememberedResults results) {
+    AgentObjects.add(location(), scope(), name);
+    results.belongTo(scope());
+    shared.remembered.add(results);
   }
 
   /** Returns the results of the agents that use this synchronizer, or any view of it. */
