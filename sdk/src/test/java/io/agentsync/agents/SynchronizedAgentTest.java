@@ -104,7 +104,7 @@ class SynchronizedAgentTest {
   }
 
   /** Writes down its stages and what the registry says of it there; fails where it is told to. */
-  private final class Probe extends SynchronizedAgent {
+  private class Probe extends SynchronizedAgent {
     private final List<String> stages = new CopyOnWriteArrayList<>();
     private final Set<String> failing;
     private Callable<Map<String, Object>> work = () -> Map.of("done", true);
@@ -245,6 +245,25 @@ class SynchronizedAgentTest {
                     .extracting(Throwable::getMessage)
                     .isEqualTo("no cleanup"));
     assertThat(lastAction()).startsWith("run() failed");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theArrivalOfACleanupAfterAFailureIsWithdrawnOnlyIfItThrowsToo(boolean throwing) {
+    SynchronizedAgent agent =
+        new Probe("run") {
+          @Override
+          protected void cleanup() throws IOException {
+            var unused = syncWithAgents("goodbye", AB);
+            if (throwing) {
+              throw new IOException("no cleanup");
+            }
+          }
+        };
+
+    assertThatThrownBy(agent::execute).hasMessage("no run");
+
+    assertThat(sync.getSyncStatus("goodbye").arrived().contains("a")).isEqualTo(!throwing);
   }
 
   @Test

@@ -187,7 +187,7 @@ public final class AgentExecution {
       held.noteReturn();
     } catch (Throwable failure) {
       endWith(failure);
-      inSpiteOf(failure, this::cleanUp);
+      inSpiteOf(failure, () -> cleanUpAfter(failure));
       throw failure;
     }
     try {
@@ -205,6 +205,16 @@ public final class AgentExecution {
   private void cleanUp() throws Exception {
     if (teammates.beginCleanup()) {
       agent.cleanup();
+    }
+  }
+
+  /** A cleanup may have arrived somewhere before it throws, like any other stage. */
+  private void cleanUpAfter(Throwable failure) throws Exception {
+    try {
+      cleanUp();
+    } catch (Throwable further) {
+      withdrawAfter(failure);
+      throw further;
     }
   }
 
@@ -259,10 +269,14 @@ public final class AgentExecution {
     failed = true;
     // The teammates come first, because the registry can end their waits too.
     boolean stopped = teammates.threw(failure, wasStopped(failure));
+    withdrawAfter(failure);
+    inSpiteOf(failure, () -> updateRegistry(failure, stopped));
+  }
+
+  private void withdrawAfter(Throwable failure) {
     inSpiteOf(failure, teammates::explainWithdrawals);
     inSpiteOf(failure, results::withdrawAll);
     inSpiteOf(failure, gathers::close);
-    inSpiteOf(failure, () -> updateRegistry(failure, stopped));
   }
 
   /**
