@@ -13,6 +13,8 @@ import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.registry.ActivityRecord.Arrived;
+import io.agentsync.internal.registry.ActivityRecord.Rejected;
 import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
@@ -22,6 +24,7 @@ import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Durability;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.ManualTime;
+import io.agentsync.model.Moment;
 import io.agentsync.model.Proposal;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.ThreadEvidence;
@@ -334,6 +337,46 @@ class ActivityTest {
 
     sample(false);
     assertThat(reader.areUnchanged()).isFalse();
+  }
+
+  private void writeEndOfWait(Moment at) {
+    new ActivityLog(store, time).append(AgentJournals.of("a"), new Arrived(registered, at));
+  }
+
+  @Test
+  void aStepOutlastsAWaitThatEndedEarlierInTheSameMillisecond() {
+    Moment end = time.now();
+    time.advance(Duration.ofNanos(1_000));
+    time.setWall(end.wall());
+    registry.updateAgentStatus("a", AgentStatus.ACTIVE, "revising", ofMinutes(1));
+
+    writeEndOfWait(end);
+
+    assertThat(activity().step().flatMap(Step::expected)).hasValue(ofMinutes(1));
+  }
+
+  @Test
+  void aLateRecordOfAWaitDoesNotReviveAStepThatTheNextArrivalHasEnded() {
+    Moment end = time.now();
+    time.advance(ofSeconds(1));
+    at(() -> registry.updateAgentStatus("a", AgentStatus.ACTIVE, "revising", ofMinutes(1)));
+    writeEndOfWait(time.now());
+
+    writeEndOfWait(end);
+
+    assertThat(activity().step().flatMap(Step::expected)).isEmpty();
+  }
+
+  @Test
+  void aLateRecordOfAWaitDoesNotHideTheRejectionOfTheNextArrival() {
+    Moment end = time.now();
+    time.advance(ofSeconds(1));
+    new ActivityLog(store, time)
+        .append(AgentJournals.of("a"), new Rejected(registered, now(), "p", "it is too large"));
+
+    writeEndOfWait(end);
+
+    assertThat(activity().rejectedArrival()).isPresent();
   }
 
   @Test

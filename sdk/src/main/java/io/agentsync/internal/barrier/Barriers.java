@@ -4,6 +4,7 @@ import io.agentsync.internal.diagnosis.text.OldArrivals;
 import io.agentsync.internal.follow.KeptRounds;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.session.ArrivalLog.Call;
+import io.agentsync.internal.session.SyncFuture;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.syncpoint.DeclareOperation;
 import io.agentsync.internal.syncpoint.Gather;
@@ -177,7 +178,7 @@ public final class Barriers {
 
   private CompletableFuture<SyncResult> join(
       String syncId, String agent, SyncOptions options, Supplier<Optional<Spec>> spec) {
-    Supplier<CompletableFuture<SyncResult>> call =
+    Supplier<SyncFuture> call =
         () -> {
           JournalName point = pointFor(syncId, options);
           Optional<Spec> expected = spec.get();

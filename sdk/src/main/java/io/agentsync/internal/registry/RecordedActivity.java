@@ -52,11 +52,18 @@ public record RecordedActivity(
       } else if (record instanceof Rejected rejection) {
         rejected = Optional.of(rejection);
       } else if (record instanceof Arrived) {
-        arrived = Optional.of(record.written());
-        rejected = Optional.empty();
+        // The end of a future's wait is written in the background, possibly after newer records.
+        if (arrived.isEmpty() || !provablyPrecedes(record.written(), arrived.get())) {
+          arrived = Optional.of(record.written());
+        }
+        rejected = rejected.filter(it -> it.at().isAfter(record.at()));
       }
     }
     return new RecordedActivity(registration.reported(), sampled, arrived, rejected);
+  }
+
+  private static boolean provablyPrecedes(Moment one, Moment other) {
+    return one.comparableWith(other) && one.nanos() - other.nanos() < 0;
   }
 
   /** Returns the latest sample, unless a report or an arrival has superseded it. */
@@ -117,8 +124,12 @@ public record RecordedActivity(
 
   /** An arrival ends the step, so the agent cannot be late with it anymore. */
   private Step step(String action) {
-    boolean ended = arrived.filter(at -> !at.wall().isBefore(reported.actionSince())).isPresent();
-    return new Step(action, reported.actionSince(), reported.expected().filter(any -> !ended));
+    boolean ended =
+        arrived.isPresent()
+            && !arrived.get().wall().isBefore(reported.actionSince())
+            // An agent often begins its next step in the millisecond in which its wait ends.
+            && !provablyPrecedes(arrived.get(), reported.lastAction());
+    return new Step(action, reported.actionSince(), ended ? Optional.empty() : reported.expected());
   }
 
   /** Both sources may have counted the same steps, so their counts are not added up. */

@@ -16,6 +16,7 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Liveness;
+import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.TimeSource;
@@ -32,6 +33,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,9 @@ import org.slf4j.LoggerFactory;
  * <p>Most arrivals cost nothing here. The sampler reports the progress of an agent that the session
  * holds, so its arrival is written only if that ends a step with an expected duration, or clears a
  * rejection. Recording never fails a call, and never creates a store or a session.
+ *
+ * <p>A record that is written in the background has a time at which the agent was still in its
+ * wait. Otherwise, it could end a step that the agent has begun since.
  */
 public final class ArrivalLog {
 
@@ -136,12 +141,22 @@ public final class ArrivalLog {
     if (!isWanted(agent)) {
       return attempt(syncId, agent, call);
     }
+    AtomicBoolean over = new AtomicBoolean();
+    Runnable stillWaiting =
+        () -> {
+          // In this order, because the wait may end at any moment.
+          Moment now = time.now();
+          if (!over.get()) {
+            recordArrival(agent, now);
+          }
+        };
     Future<?> meanwhile =
-        Timer.THREAD.schedule(() -> arrived(agent), LONG_WAIT.toNanos(), TimeUnit.NANOSECONDS);
+        Timer.THREAD.schedule(stillWaiting, LONG_WAIT.toNanos(), TimeUnit.NANOSECONDS);
     SyncResult result;
     try {
       result = attempt(syncId, agent, call);
     } finally {
+      over.set(true);
       meanwhile.cancel(false);
     }
     arrived(agent);
@@ -150,14 +165,15 @@ public final class ArrivalLog {
 
   /** Runs a call that returns the future of a wait. */
   public CompletableFuture<SyncResult> join(
-      String syncId, String agent, Supplier<CompletableFuture<SyncResult>> call) {
-    CompletableFuture<SyncResult> arrival = attempt(syncId, agent, call::get);
+      String syncId, String agent, Supplier<SyncFuture> call) {
+    SyncFuture arrival = attempt(syncId, agent, call::get);
     if (arrival.isCompletedExceptionally()) {
       var unused = arrival.whenComplete((none, failure) -> rejectIfInvalid(syncId, agent, failure));
     } else if (isWanted(agent)) {
       arrived(agent);
       if (!arrival.isDone()) {
-        CallFuture.beforeStages(arrival).thenRunAsync(() -> arrived(agent), background);
+        CallFuture.beforeStages(arrival)
+            .thenRunAsync(() -> recordArrival(agent, arrival.endedAt()), background);
       }
     }
     return arrival;
@@ -224,6 +240,11 @@ public final class ArrivalLog {
         .present()
         .ifPresent(session -> session.agents().activity().arrivals().endStep(journalOf(agent)));
     record(agent, since -> new Arrived(since, time.now()));
+  }
+
+  /** Leaves what this process knows about the agent alone, because that may be newer. */
+  private void recordArrival(String agent, Moment at) {
+    record(agent, since -> new Arrived(since, at));
   }
 
   private boolean record(String agent, Function<Instant, ActivityRecord> record) {

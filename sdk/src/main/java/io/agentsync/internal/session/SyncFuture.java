@@ -20,6 +20,7 @@ import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -57,6 +58,7 @@ public final class SyncFuture extends CallFuture<SyncResult>
   private final long doubtsBefore;
   private volatile @Nullable String nonce;
   private final Moment start;
+  private volatile @Nullable Moment end;
   private final SyncPointWorker worker;
   private final PendingOperation<SyncResult> operation;
   private final AtomicInteger blocked = new AtomicInteger();
@@ -186,6 +188,11 @@ public final class SyncFuture extends CallFuture<SyncResult>
     return worker.point();
   }
 
+  /** Returns when a wait that has a result ended, which is before any thread saw that result. */
+  Moment endedAt() {
+    return Objects.requireNonNull(end);
+  }
+
   boolean isOf(JournalName arriving) {
     return registered.equals(arriving);
   }
@@ -255,7 +262,9 @@ public final class SyncFuture extends CallFuture<SyncResult>
       told.tell(result.generation(), nonce, doubtsBefore);
       context.unnamed().check(worker.point(), request, result);
     }
-    SyncResult outcome = result.withWaited(start.elapsedUntil(context.time().now()));
+    Moment now = context.time().now();
+    end = now;
+    SyncResult outcome = result.withWaited(start.elapsedUntil(now));
     if (outcome.outcome() == SyncOutcome.WITHDRAWN && owner.isExiting()) {
       outcome = withReason(outcome, agent + " gave up because its process is shutting down");
     }
