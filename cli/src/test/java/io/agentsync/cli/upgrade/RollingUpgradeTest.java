@@ -49,7 +49,7 @@ class RollingUpgradeTest {
   private static final String RELEASE = "6b80acd4";
 
   /** Only the full size has the time to run teams with it. */
-  private static final String LATEST = "221423a0";
+  private static final String LATEST = "ca52927a";
 
   /** It does not know the cause that is stored with a wait that was given up. */
   private static final String WITHOUT_GIVEN_UP_CAUSES = "8611843e";
