@@ -82,7 +82,9 @@ import org.jspecify.annotations.Nullable;
  * class loader of the thread that made the call. As with any {@link CompletableFuture}, a thread
  * may run stages itself when it adds one after the wait has ended, cancels or completes the future,
  * or blocks on it without a timeout. On the future that a call returns, {@code isDone}, {@code
- * getNow} and {@code get} with a timeout never run a stage.
+ * getNow} and {@code get} with a timeout never run a stage. Instead, that {@code get} waits for the
+ * stages that were added before it, unless they are {@code Async}, until one second after the
+ * outcome at most. If a stage may take longer, wait for the future that you got when you added it.
  */
 public final class AgentSynchronizer implements AutoCloseable {
 

@@ -1,6 +1,7 @@
 package io.agentsync.barriers;
 
 import static java.util.concurrent.TimeUnit.DAYS;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,6 +11,7 @@ import io.agentsync.SynchronizedAgent;
 import io.agentsync.internal.session.PrintedWarnings;
 import io.agentsync.internal.thread.StagePool;
 import io.agentsync.internal.thread.Threads;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -25,14 +28,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A thread that only asks whether a wait is over gets the answer, and runs no stage. */
 @Timeout(120)
 class AskingFuturesTest {
   private static final Set<String> PAIR = Set.of("ann", "bob");
   private static final int ROUNDS = 20;
+  private static final Duration SECOND = Duration.ofSeconds(1);
+  private static final Duration MINUTE = Duration.ofMinutes(1);
 
   enum Kind {
     BARRIER,
@@ -63,10 +70,12 @@ class AskingFuturesTest {
           return Map.of();
         }
       };
+  private final CompletableFuture<Boolean> released = new CompletableFuture<>();
   private int waits;
 
   @AfterEach
   void close() {
+    released.complete(true);
     sync.close();
   }
 
@@ -136,6 +145,139 @@ class AskingFuturesTest {
     wait.future().get();
 
     assertThat(stage).isDone();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"BARRIER, true", "BARRIER, false", "GATHER, false", "FAN_OUT, false"})
+  void aTimedGetWaitsForAnEarlierStage(Kind kind, boolean endsFirst) throws Exception {
+    Wait wait = begin(kind);
+    CompletableFuture<Void> save =
+        wait.future().thenRun(() -> {}).thenRun(() -> Threads.pause(MILLISECONDS.toNanos(150)));
+
+    Duration took = endsFirst ? timeToEndAndGet(wait, MINUTE) : timeToGet(wait, wait.end());
+
+    // On a busy machine, the stage may miss the limit.
+    assertThat(save.isDone() || took.compareTo(SECOND) >= 0).isTrue();
+  }
+
+  @Test
+  @Tag("needs-time")
+  void aTimedGetWaitsASecondForAStageThatBlocks() throws Exception {
+    Wait wait = begin(Kind.BARRIER);
+    var unused = wait.future().thenRun(released::join);
+
+    assertThat(timeToEndAndGet(wait, MINUTE)).isBetween(SECOND, MINUTE.dividedBy(2));
+  }
+
+  @Test
+  @Tag("needs-time")
+  void thatSecondCountsFromTheOutcome() throws Exception {
+    assertTakesLessThanASecond(
+        wait -> {
+          var unused = wait.future().thenRun(released::join);
+          timeToEndAndGet(wait, MINUTE);
+          return timeToGet(wait, MINUTE);
+        });
+  }
+
+  @Test
+  void aTimedGetWaitsForStagesOnlyWithinItsTimeout() throws Exception {
+    assertTakesLessThanASecond(
+        wait -> {
+          var unused = wait.future().thenRun(released::join);
+          return timeToEndAndGet(wait, Duration.ofMillis(10));
+        });
+  }
+
+  @Test
+  void aTimedGetDoesNotWaitForAnAsyncStage() throws Exception {
+    assertTakesLessThanASecond(
+        wait -> {
+          var unused = wait.future().thenRunAsync(released::join);
+          return timeToEndAndGet(wait, MINUTE);
+        });
+  }
+
+  @Test
+  void aTimedGetDoesNotWaitForALaterStage() throws Exception {
+    assertTakesLessThanASecond(
+        wait ->
+            timeToGet(
+                wait,
+                () -> {
+                  var unused = wait.future().thenRun(released::join);
+                  wait.end().run();
+                }));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aStageThatCallsATimedGetDoesNotWaitForItself(boolean inPool) throws Exception {
+    assertTakesLessThanASecond(
+        wait -> {
+          FutureTask<?> get = new FutureTask<>(() -> wait.future().get(1, MINUTES));
+          var unused = wait.future().whenComplete((value, failure) -> get.run());
+          long began = System.nanoTime();
+          if (inPool) {
+            wait.end().run();
+          } else {
+            wait.future().cancel(false);
+          }
+          spinUntil(get::isDone);
+          return Duration.ofNanos(System.nanoTime() - began);
+        });
+  }
+
+  @Test
+  void anInterruptDuringTheWaitForStagesLeavesTheOutcome() throws Exception {
+    Wait wait = begin(Kind.GATHER);
+    var unused = wait.future().thenRun(released::join);
+    wait.end().run();
+    askUntilOver(wait, Question.IS_DONE);
+
+    Thread.currentThread().interrupt();
+
+    assertThat(wait.future().get(1, MINUTES)).isNotNull();
+    assertThat(Thread.interrupted()).isTrue();
+  }
+
+  private interface Timing {
+    Duration of(Wait wait) throws Exception;
+  }
+
+  /** A busy machine can delay any attempt, but a wait for stages would delay them all. */
+  private void assertTakesLessThanASecond(Timing timing) throws Exception {
+    Duration took = SECOND;
+    for (int attempt = 0; attempt < ROUNDS && took.compareTo(SECOND) >= 0; attempt++) {
+      took = timing.of(begin(Kind.BARRIER));
+    }
+    assertThat(took).isLessThan(SECOND);
+  }
+
+  private static Duration timeToEndAndGet(Wait wait, Duration timeout) throws Exception {
+    long began = System.nanoTime();
+    wait.end().run();
+    spinUntil(wait.future()::isDone);
+    timeToGet(wait, timeout);
+    return Duration.ofNanos(System.nanoTime() - began);
+  }
+
+  /** Runs something on another thread once this one is blocked. */
+  private static Duration timeToGet(Wait wait, Runnable meanwhile) throws Exception {
+    Thread asking = Thread.currentThread();
+    new Thread(
+            () -> {
+              spinUntil(() -> asking.getState() == Thread.State.TIMED_WAITING);
+              meanwhile.run();
+            })
+        .start();
+    return timeToGet(wait, MINUTE);
+  }
+
+  private static Duration timeToGet(Wait wait, Duration timeout) throws Exception {
+    long began = System.nanoTime();
+    assertThat(wait.future().get(timeout.toMillis(), MILLISECONDS)).isNotNull();
+    return Duration.ofNanos(System.nanoTime() - began);
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.agentsync.internal.session;
 
 import io.agentsync.internal.sampling.DerivedWaits;
 import io.agentsync.internal.sampling.FutureWait.Use;
+import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.thread.Threads;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -120,7 +121,12 @@ public class AwaitedFuture<T> extends PooledFuture<T> implements Threads.Wait {
   }
 
   /** Returns a future that answers for this one, if this one has ended without being complete. */
-  @Nullable CompletableFuture<T> standIn() {
+  final @Nullable CompletableFuture<T> standIn() {
+    return standIn(FOREVER);
+  }
+
+  /** Like the other form, with a limit on the wait for this future to become complete. */
+  @Nullable CompletableFuture<T> standIn(long maxNanos) {
     return null;
   }
 
@@ -168,23 +174,37 @@ public class AwaitedFuture<T> extends PooledFuture<T> implements Threads.Wait {
   public final T get() throws InterruptedException, ExecutionException {
     timed.remove(Thread.currentThread());
     blockOrCancel(FOREVER);
-    return outcomeNow();
+    return outcomeWithin(FOREVER);
   }
 
   /** As {@link #get()}. A timeout does not cancel the future: the caller may ask again. */
   @Override
   public final T get(long timeout, TimeUnit unit)
       throws InterruptedException, ExecutionException, TimeoutException {
+    long began = Ticker.SYSTEM.nanos();
+    long nanos = Math.max(0, Math.min(unit.toNanos(timeout), FOREVER - 1));
+    boolean hadStages = mayHaveStages();
     timed.putIfAbsent(Thread.currentThread(), Use.TIMED);
-    if (!blockOrCancel(Math.min(unit.toNanos(timeout), FOREVER - 1))) {
+    if (!blockOrCancel(nanos)) {
       timed.put(Thread.currentThread(), Use.POLLING);
       throw timedOut();
     }
-    return outcomeNow();
+    if (hadStages) {
+      awaitStages(nanos - (Ticker.SYSTEM.nanos() - began));
+    }
+    return outcomeWithin(nanos - (Ticker.SYSTEM.nanos() - began));
   }
 
-  private T outcomeNow() throws InterruptedException, ExecutionException {
-    CompletableFuture<T> standIn = standIn();
+  /** Returns whether a timed {@code get} that begins now has to call {@link #awaitStages}. */
+  boolean mayHaveStages() {
+    return false;
+  }
+
+  /** Gives the stages of a future that has ended some time to run on another thread. */
+  void awaitStages(long maxNanos) {}
+
+  private T outcomeWithin(long maxNanos) throws InterruptedException, ExecutionException {
+    CompletableFuture<T> standIn = standIn(maxNanos);
     return standIn == null ? super.get() : standIn.get();
   }
 

@@ -17,6 +17,7 @@ import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -36,11 +37,20 @@ import org.jspecify.annotations.Nullable;
  * <p>A thread that only asks for a settled outcome never runs a stage. If there are none, it
  * completes the future itself. Otherwise it gives the pool a moment, so that {@code allOf}, {@code
  * state} and new stages agree with its answer. If the pool is busy, it gets the outcome anyway.
+ *
+ * <p>A timed {@code get} also gives the earlier stages a second to finish, because a program may
+ * exit right after it, and the pool's threads are daemons.
  */
 public class CallFuture<T> extends AwaitedFuture<T> {
 
   /** Counts from the outcome, not from each question. The pool can add a thread in this time. */
   private static final long TO_PUBLISH_NANOS = Duration.ofMillis(120).toNanos();
+
+  /** Also counts from the outcome. A longer wait would make an agent late for its next barrier. */
+  private static final long FOR_STAGES_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** Set while a thread is running the stages of any such future. */
+  private static final ThreadLocal<Boolean> IN_STAGES = ThreadLocal.withInitial(() -> false);
 
   /** A value, unless there is a failure. Compared by identity, to tell whose outcome counts. */
   static final class Outcome<T> {
@@ -76,6 +86,11 @@ public class CallFuture<T> extends AwaitedFuture<T> {
 
   private final AtomicBoolean inPool = new AtomicBoolean();
   private final CountDownLatch completing = new CountDownLatch(1);
+
+  /** Several threads may publish at the same time, and the JDK shares the stages among them. */
+  private final AtomicInteger publishers = new AtomicInteger();
+
+  private final CountDownLatch published = new CountDownLatch(1);
   private volatile long decidedAt;
   private volatile @Nullable Thread reacting;
 
@@ -157,11 +172,21 @@ public class CallFuture<T> extends AwaitedFuture<T> {
   private void reactAndComplete() {
     Outcome<T> known = Objects.requireNonNull(outcome());
     reactIfSettled();
-    completing.countDown();
-    if (known.failure == null) {
-      super.complete(known.value);
-    } else {
-      super.completeExceptionally(known.failure);
+    Boolean nested = IN_STAGES.get();
+    IN_STAGES.set(true);
+    publishers.incrementAndGet();
+    try {
+      completing.countDown();
+      if (known.failure == null) {
+        super.complete(known.value);
+      } else {
+        super.completeExceptionally(known.failure);
+      }
+    } finally {
+      if (publishers.decrementAndGet() == 0) {
+        published.countDown();
+      }
+      IN_STAGES.set(nested);
     }
   }
 
@@ -214,16 +239,42 @@ public class CallFuture<T> extends AwaitedFuture<T> {
   }
 
   @Override
-  final @Nullable CompletableFuture<T> standIn() {
+  final boolean mayHaveStages() {
+    // In this order, because a stage no longer counts as a dependent once it is running.
+    return getNumberOfDependents() > 0 || outcome() != null;
+  }
+
+  @Override
+  final void awaitStages(long maxNanos) {
+    if (outcome() == null || mayWaitForItself() || IN_STAGES.get()) {
+      return;
+    }
+    if (!super.isDone() && !publishIfNoStages()) {
+      reactIfSettled();
+    }
+    try {
+      long left = decidedAt + FOR_STAGES_NANOS - Ticker.SYSTEM.nanos();
+      boolean unused = awaitLatch(published, Math.min(left, maxNanos));
+    } catch (InterruptedException e) {
+      // The outcome was faster than the interrupt, so it stands.
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private boolean mayWaitForItself() {
+    return StagePool.current().isPresent() || Thread.currentThread().equals(reacting);
+  }
+
+  @Override
+  final @Nullable CompletableFuture<T> standIn(long maxNanos) {
     Outcome<T> known = outcome();
     if (super.isDone() || known == null || publishIfNoStages()) {
       return null;
     }
     reactIfSettled();
-    // A thread of the pool, or one that is reacting, might wait for itself.
-    if (StagePool.current().isEmpty() && !Thread.currentThread().equals(reacting)) {
-      long end = decidedAt + TO_PUBLISH_NANOS;
-      if (Threads.uninterruptibly(end - Ticker.SYSTEM.nanos(), completing::await)) {
+    if (!mayWaitForItself()) {
+      long left = decidedAt + TO_PUBLISH_NANOS - Ticker.SYSTEM.nanos();
+      if (Threads.uninterruptibly(Math.min(left, maxNanos), completing::await)) {
         // The other thread has only one step left.
         while (!super.isDone()) {
           LockSupport.parkNanos(1_000);
@@ -347,33 +398,31 @@ public class CallFuture<T> extends AwaitedFuture<T> {
   }
 
   boolean awaitSettled(long nanos) throws InterruptedException {
+    return awaitLatch(settled, nanos);
+  }
+
+  private static boolean awaitLatch(CountDownLatch latch, long nanos) throws InterruptedException {
     if (Thread.currentThread() instanceof ForkJoinWorkerThread) {
       try {
         // Lets the pool run other agents meanwhile, for which this one may be waiting.
-        ForkJoinPool.managedBlock(new Blocker(nanos));
-        return isSettled();
+        ForkJoinPool.managedBlock(new Blocker(latch, nanos));
+        return latch.getCount() == 0;
       } catch (RejectedExecutionException e) {
         // The pool has no thread left that could take the place of this one.
       }
     }
-    return settled.await(nanos, TimeUnit.NANOSECONDS);
+    return latch.await(nanos, TimeUnit.NANOSECONDS);
   }
 
-  private final class Blocker implements ForkJoinPool.ManagedBlocker {
-    private final long nanos;
-
-    Blocker(long nanos) {
-      this.nanos = nanos;
-    }
-
+  private record Blocker(CountDownLatch latch, long nanos) implements ForkJoinPool.ManagedBlocker {
     @Override
     public boolean isReleasable() {
-      return isSettled();
+      return latch.getCount() == 0;
     }
 
     @Override
     public boolean block() throws InterruptedException {
-      boolean unused = settled.await(nanos, TimeUnit.NANOSECONDS);
+      boolean unused = latch.await(nanos, TimeUnit.NANOSECONDS);
       return true;
     }
   }
