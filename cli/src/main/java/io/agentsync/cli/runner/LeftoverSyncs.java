@@ -66,7 +66,11 @@ final class LeftoverSyncs implements AutoCloseable {
 
   static final long POLL_MILLIS = 20;
 
-  private static final String FILE = "agent-sync-command-";
+  /** The dot spares the file when a script runs {@code rm -rf "$TMPDIR"/*}. */
+  private static final String FILE = ".agent-sync-command-";
+
+  /** Also matches the files of an earlier release, which have no dot. */
+  private static final String ALL_FILES = "{.,}agent-sync-command-*";
 
   private final String variable = VARIABLE + System.currentTimeMillis();
   private File file = new File("");
@@ -223,7 +227,7 @@ final class LeftoverSyncs implements AutoCloseable {
     long yesterday = System.currentTimeMillis() - Duration.ofDays(1).toMillis();
     // The directory may have too many entries for a list.
     try (DirectoryStream<Path> all =
-        Files.newDirectoryStream(Objects.requireNonNull(file.toPath().getParent()), FILE + "*")) {
+        Files.newDirectoryStream(Objects.requireNonNull(file.toPath().getParent()), ALL_FILES)) {
       for (Path other : all) {
         if (other.toFile().lastModified() < yesterday) {
           var unused = other.toFile().delete();

@@ -330,8 +330,19 @@ class LeftoverSyncsTest {
   }
 
   @Test
-  void aStopWithSurvivorsLeavesThemRunning_andDeletesTheOldFiles() throws Exception {
-    Path old = Files.createFile(directory.resolve("tmp/agent-sync-command-1"));
+  void sp26_aScriptThatHasEmptiedItsTemporaryDirectoryStillWithdraws() throws Exception {
+    Run run = start("", "rm -rf \"${TMPDIR:?}\"/*; ", "exec " + SYNC);
+    awaitArrival("store", Optional.empty());
+
+    run.end(End.STOP_EXEC);
+
+    assertThat(arrived()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {".agent-sync-command-1", "agent-sync-command-1"})
+  void aStopWithSurvivorsLeavesThemRunning_andDeletesTheOldFiles(String name) throws Exception {
+    Path old = Files.createFile(directory.resolve("tmp").resolve(name));
     Path foreign = Files.createFile(directory.resolve("tmp/notes"));
     Files.setLastModifiedTime(old, FileTime.fromMillis(0));
     Files.setLastModifiedTime(foreign, FileTime.fromMillis(0));
