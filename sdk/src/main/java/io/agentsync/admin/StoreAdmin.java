@@ -68,6 +68,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -333,7 +334,7 @@ public final class StoreAdmin {
 
   /** Checks that the store's location is suitable and that all of its records can be read. */
   public List<Check> checkUp() {
-    return withStore(check().run(agents()));
+    return withStore(check().run(agents(), scope(), this::removableSessions));
   }
 
   /** Checks only the store's location and this machine. The store does not have to exist yet. */
@@ -401,7 +402,7 @@ public final class StoreAdmin {
       job().requireKnown();
     }
     long began = RememberedResults.now();
-    List<Space> spaces = space.run().isPresent() ? List.of(space) : combined.spaces(space.kind());
+    List<Space> spaces = spacesToClean();
     // A script may have written journals by hand, without a store around them.
     if (!store.exists() && spaces.stream().allMatch(it -> combined.list(it).isEmpty())) {
       return new CleanupReport(options.dryRun(), List.of(), List.of(), List.of(), List.of());
@@ -416,6 +417,31 @@ public final class StoreAdmin {
           .forEach(it -> it.removed(cleanup::hasRemoved, cleanup::foundAbsent, began));
     }
     return report;
+  }
+
+  private List<Space> spacesToClean() {
+    return space.run().isPresent() ? List.of(space) : combined.spaces(space.kind());
+  }
+
+  /** Returns the sessions that a cleanup with the default options would remove now. */
+  private Set<String> removableSessions() {
+    try {
+      StoreCleanup dryRun =
+          new StoreCleanup(
+              store,
+              scope(),
+              spacesToClean(),
+              new CleanupOptions(Duration.ZERO, CleanupOptions.COMPLETED.states(), true),
+              Optional.empty(),
+              handle::session,
+              time,
+              Progress.NONE);
+      dryRun.run();
+      return dryRun.removedSessions();
+    } catch (StoreException e) {
+      // A real cleanup would fail too, and the other checks report what cannot be read.
+      return Set.of();
+    }
   }
 
   /**

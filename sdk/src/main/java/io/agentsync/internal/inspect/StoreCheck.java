@@ -34,6 +34,7 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,9 +59,17 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
 
   private static final Instant EARLIEST = Instant.parse("2025-01-01T00:00:00Z");
 
-  /** Runs all checks, given what was read of the registry. */
-  public List<Check> run(RegistrySurvey registry) {
+  /**
+   * Runs all checks, given what was read of the registry.
+   *
+   * @param scope the caller's job or run, to which its cleanup is limited
+   * @param removable finds the sessions that this cleanup would remove
+   */
+  public List<Check> run(RegistrySurvey registry, Scope scope, Supplier<Set<String>> removable) {
     List<Check> checks = placeAndPlatform();
+    if (scope.isJob()) {
+      checks.replaceAll(StoreCheck::forJob);
+    }
     checks.add(clock(registry));
     checks.add(journals());
     StoreView view = StoreView.of(store).whole();
@@ -67,7 +77,7 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
     sharedIds(view).ifPresent(checks::add);
     jobs(view).ifPresent(checks::add);
     largeResults(view).ifPresent(checks::add);
-    checks.add(sessions());
+    checks.add(sessions(scope, removable));
     checks.add(
         readable(
             "agents",
@@ -94,6 +104,13 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
         new ArrayList<>(store instanceof StoreCheckup place ? place.checkUp() : List.of());
     PlatformLimits.ofPlatform().map(StoreCheck::platform).ifPresent(checks::add);
     return checks;
+  }
+
+  /** The cleanup of a job removes no leftover files. */
+  private static Check forJob(Check check) {
+    return check.name().equals("leftovers") && check.grade() == Check.Grade.WARNING
+        ? Check.warning(check.name(), check.found(), "outside any job, run: sync-diag cleanup")
+        : check;
   }
 
   private static Check platform(PlatformLimits limits) {
@@ -379,7 +396,7 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
     }
   }
 
-  private Check sessions() {
+  private Check sessions(Scope scope, Supplier<Set<String>> removable) {
     try {
       List<SessionInfo> traces = store.sessions();
       store.readSessions(traces.stream().map(SessionInfo::id).collect(Collectors.toSet()));
@@ -387,8 +404,13 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
       String found =
           "%d alive, %d dead, %d unknown"
               .formatted(count(traces, Life.ALIVE), dead, count(traces, Life.UNKNOWN));
-      return dead > 0
-          ? Check.warning("sessions", found, "sync-diag cleanup")
+      // A cleanup keeps a dead session while a record refers to it, as the proof of a crash.
+      int removed = dead == 0 ? 0 : removable.get().size();
+      if (removed < dead) {
+        found += "; a cleanup would keep %d of the dead".formatted(dead - removed);
+      }
+      return removed > 0
+          ? Check.warning("sessions", found, Text.syncDiag(scope, "cleanup").toString())
           : Check.ok("sessions", found);
     } catch (StoreException e) {
       return readable(

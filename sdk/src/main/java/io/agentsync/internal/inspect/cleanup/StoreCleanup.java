@@ -81,6 +81,7 @@ public final class StoreCleanup {
   private final Set<JournalName> found = new HashSet<>();
   private final Set<JournalName> deleted = new HashSet<>();
   private final Set<String> prunedHistory = new HashSet<>();
+  private final Set<String> removedSessions = new HashSet<>();
   private final CleanupLog log = new CleanupLog();
   private final CleanupProgress progress;
   private final Scope scope;
@@ -161,6 +162,11 @@ public final class StoreCleanup {
   /** Returns whether this cleanup has removed a sync point outside jobs. */
   public boolean hasRemoved(JournalName point) {
     return deleted.contains(point);
+  }
+
+  /** Returns the sessions that this cleanup has removed, or would remove if it is a dry run. */
+  public Set<String> removedSessions() {
+    return Set.copyOf(removedSessions);
   }
 
   /** Returns whether this cleanup covered a sync point, and neither it nor its job is left. */
@@ -439,6 +445,7 @@ public final class StoreCleanup {
           String why =
               trace.ended().isPresent() ? "it has ended" : "its process is no longer running";
           log.removed(Kind.LEFTOVER, "session " + trace.id(), why);
+          removedSessions.add(trace.id());
         }
       } catch (StoreException e) {
         log.problem(e);
