@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
         An agent that is alive gets a check mark only if it has not failed, stalled, been suspended or asked for input.
         The agents that the library starts for a job are shown as its program and its running workers.
         With -v, each has a row under its stored name, roles and capabilities are shown at any width,
-        and so is metadata, with secrets masked and long values cut.
+        and so is metadata, with secrets masked and long values cut. Masking can miss a secret.
         In a run, `registry` shows the agents that were registered in it, are named after it, or
         are part of its waits.
         """)
@@ -133,7 +133,11 @@ final class RegistryCommand extends Subcommand<ExitCode> {
         EmptyReport empty = new EmptyReport(call, synchronizer);
         call.messages()
             .printNote(own.size() == wanted.size() ? empty.noAgents() : empty.noMatchingAgents());
-        if (own.isEmpty() && waits.stream().anyMatch(it -> it.status().open())) {
+        if (statuses.contains(StatusFilter.SYNCING)) {
+          call.messages()
+              .printNote(
+                  "Only an agent's own report sets the status SYNCING, and waiting does not. `list` shows where agents are waiting, and `diagnose` names them.");
+        } else if (own.isEmpty() && waits.stream().anyMatch(it -> it.status().open())) {
           call.messages()
               .printNote(
                   "Agents are listed only if they are registered, as under execute() or exec. `list` shows the waiting ones too.");

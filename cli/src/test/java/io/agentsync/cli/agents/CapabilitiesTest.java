@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.AgentStatus;
+import io.agentsync.model.text.Secrets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How {@code registry} finds and shows roles and capabilities. */
 class CapabilitiesTest {
@@ -82,6 +84,72 @@ class CapabilitiesTest {
     Tool.on(store).run("register", "cy", "--meta", given);
 
     assertThat(narrow().run("registry", "-v").lines()).contains("  metadata: " + shown);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          --user ann --password horse -v       | --user ann --password *** -v
+          --token x                            | --token ***
+          --api-key 'x y' run                  | --api-key *** run
+          --clientSecret "x \\" y" run         | --clientSecret *** run
+          --password=a;b,c)d run               | --password=*** run
+          --password it's --user ann           | --password *** --user ann
+          --password a\\ b run                 | --password *** run
+          --password 'never closed             | --password ***
+          --db-pass -x3f run                   | --db-pass *** run
+          -password x                          | -password ***
+          -Ddb.password=a,b -jar app.jar       | -Ddb.password=*** -jar app.jar
+          ["--token","x","--user","ann"]       | ["--token",***,"--user","ann"]
+          [--token, x, --user, ann]            | [--token, ***, --user, ann]
+          root:x@tcp(db:3306)/app              | root:***@tcp(db:3306)/app
+          root:x@unix(/run/db.sock)/app        | root:***@unix(/run/db.sock)/app
+          root:x@/app                          | root:***@/app
+          root:p@s(s):/'#@tcp(db)/app          | root:***@tcp(db)/app
+          root:two words@tcp(db)/app           | root:***@tcp(db)/app
+          mysql://root:x@tcp(db)/app           | mysql://root:***@tcp(db)/app
+          a:x@tcp(h:1)/d,b:y@tcp(h:2)/d        | a:***@tcp(h:1)/d,b:***@tcp(h:2)/d
+          --at 12:30 --db root:x@tcp(db)/app   | --at 12:30 --db root:***@tcp(db)/app
+          """)
+  void verboseMasksTheSecretsOfCommandLinesAndAddresses(String given, String shown) {
+    Tool.on(store).run("register", "cy", "--meta", "args=" + given);
+
+    assertThat(narrow().run("registry", "-v").lines()).contains("  metadata: args=" + shown);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--max-tokens 4096 --tokenizer gpt2 --token-limit 5",
+        "--password-file pw.txt --private-key /etc/tls/web.pem",
+        "--password --verbose --password -h db",
+        "--no-password db --password-stdin image",
+        "--sort-key name --bypass cache -p 8080",
+        "reset the password tomorrow",
+        "root@tcp(db:3306)/app mysql://root@tcp(db)/app",
+        "mailto:ann@example.org app:1.2@sha256:ab12"
+      })
+  void verboseShowsOrdinaryValues(String value) {
+    Tool.on(store).run("register", "cy", "--meta", "args=" + value);
+
+    assertThat(narrow().run("registry", "-v").lines()).contains("  metadata: args=" + value);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--password horse", "root:horse@tcp(db)/app"})
+  void otherTextIsNotMaskedLikeMetadata(String text) {
+    assertThat(Secrets.mask(text)).isEqualTo(text);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SYNCING, true", "'SYNCING,ERROR', true", "ERROR, false", "'SYNCING,ACTIVE', false"})
+  void anEmptyTableSaysThatWaitingDoesNotSetTheStatusSyncing(String statuses, boolean says) {
+    String notes = Tool.on(store).run("registry", "--status", statuses).err();
+
+    assertThat(notes.contains("own report sets the status SYNCING")).isEqualTo(says);
   }
 
   @Test

@@ -179,14 +179,20 @@ public final class Secrets {
         && !PATH.matcher(value).matches();
   }
 
-  /** Masks a value as {@link #mask} does, or entirely if its name says that it is a secret. */
+  /**
+   * Masks a value of metadata for display: entirely if its name says that it is a secret, and
+   * otherwise whatever {@link #mask} or {@link MetadataSecrets} finds in it.
+   */
   public static String maskValue(String name, String value) {
     // The patterns for variables expect underscores between words, and exempt the shell's PWD.
     String words = "_" + name.replaceAll("[-. ]|(?<=[a-z\\d])(?=[A-Z])", "_");
     boolean isFigure = value.matches("\\d{1,7}") && FIGURE_NAME.matcher(words).find();
-    return PASSWORD_NAME.matcher(words).find() || (isSecret(words, value) && !isFigure)
-        ? MASK
-        : mask(value);
+    if (PASSWORD_NAME.matcher(words).find() || (isSecret(words, value) && !isFigure)) {
+      return MASK;
+    }
+    BitSet secret = OF_THIS_PROCESS.find(value);
+    secret.or(MetadataSecrets.find(value, Secrets::isPath));
+    return replace(value, secret);
   }
 
   private void add(String value, List<Form> plainWords) {
@@ -215,7 +221,10 @@ public final class Secrets {
   }
 
   String maskIn(String text) {
-    BitSet secret = find(text);
+    return replace(text, find(text));
+  }
+
+  private static String replace(String text, BitSet secret) {
     if (secret.isEmpty()) {
       return text;
     }
@@ -244,10 +253,14 @@ public final class Secrets {
           int end = match.end(1) - (endsSentence ? 1 : 0);
           String found = text.substring(match.start(1), end);
           // As in "cannot read the private key /etc/tls/web1.pem"
-          if (!(found.contains("/") && PATH.matcher(found).matches())) {
+          if (!isPath(found)) {
             secret.set(match.start(1), end);
           }
         });
     return secret;
+  }
+
+  private static boolean isPath(String text) {
+    return text.contains("/") && PATH.matcher(text).matches();
   }
 }
