@@ -75,7 +75,8 @@ final class MonitorCommand extends Subcommand<ExitCode> {
       description =
           "Run a shell command once for each new problem that `stats --check` would report. The"
               + " command receives a description in $$CAUSE, and details in $$CAUSE_KIND,"
-              + " $$CAUSE_AGENTS, $$CAUSE_SYNC_POINTS and $$CAUSE_REMEDY. If it fails, it is tried again while the problem lasts.")
+              + " $$CAUSE_AGENTS, $$CAUSE_SYNC_POINTS and $$CAUSE_REMEDY. If it fails, it is tried again while the problem lasts."
+              + " Each start of the monitor reports all current problems again.")
   Optional<String> notify = Optional.empty();
 
   MonitorCommand(Invocation call) {
