@@ -76,6 +76,7 @@ final class ChangeDetector {
   static List<StoreChange> first(PollResult.Snapshot first) {
     ChangeDetector detector = new ChangeDetector(first, first, first.at());
     first.survey().points().forEach(detector::found);
+    detector.changes.addAll(AgentsDownAtStart.in(first));
     first
         .survey()
         .problems()
@@ -103,7 +104,7 @@ final class ChangeDetector {
     compareSyncPoints();
   }
 
-  private static boolean dead(AgentEntry agent) {
+  static boolean dead(AgentEntry agent) {
     return !agent.calledOff() && agent.info().liveness() == Liveness.DEAD;
   }
 

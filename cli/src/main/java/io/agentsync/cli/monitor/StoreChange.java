@@ -101,19 +101,22 @@ public record StoreChange(
   }
 
   static StoreChange ofDeath(Instant at, AgentEntry agent) {
+    return of(at, Kind.DIED, agent.name(), death(agent));
+  }
+
+  static StoreChange of(Instant at, Kind kind, ScopedName agent, Text words) {
     return new StoreChange(
-        at,
-        Kind.DIED,
-        Optional.empty(),
-        agent.scope(),
-        Set.of(agent.info().agentId()),
-        Optional.empty(),
-        agent.info().status() == AgentStatus.ERROR
-            ? Text.format(
-                "%s failed%s",
-                agent.name().asAgent(),
-                Text.quote(agent.info().lastAction().map(": "::concat).orElse("")))
-            : Text.format("%s died: %s", agent.name().asAgent(), agent.info().evidence()));
+        at, kind, Optional.empty(), agent.scope(), Set.of(agent.id()), Optional.empty(), words);
+  }
+
+  /** Says how an agent has failed or died. */
+  static Text death(AgentEntry agent) {
+    return agent.info().status() == AgentStatus.ERROR
+        ? Text.format(
+            "%s failed%s",
+            agent.name().asAgent(),
+            Text.quote(agent.info().lastAction().map(": "::concat).orElse("")))
+        : Text.format("%s died: %s", agent.name().asAgent(), agent.info().evidence());
   }
 
   StoreChange shownAs(ShownNames names) {

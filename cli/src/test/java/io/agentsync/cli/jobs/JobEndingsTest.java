@@ -179,8 +179,12 @@ class JobEndingsTest {
   private void checkNotifications(Tool tool) throws IOException {
     Path log = Files.createFile(directory.resolve("notified"));
     String command = "echo \"$CAUSE_AGENTS $CAUSE_SYNC_POINTS\" >>" + log;
-    tool.run("monitor", "--interval=100ms", "--count=2", "--notify", command);
-    List<String> subjects = PrintedAlarms.of(tool.run("stats", "--check", "-q")).subjects();
+    Tool.Ran monitor = tool.run("monitor", "--interval=100ms", "--count=2", "--notify", command);
+    PrintedAlarms alarms = PrintedAlarms.of(tool.run("stats", "--check", "-q"));
+    alarms
+        .shownSubjects()
+        .forEach(it -> softly.assertThat(monitor.out()).as("monitor").contains(it));
+    List<String> subjects = alarms.subjects();
     softly.assertThat(Files.readAllLines(log)).as("notifications").hasSameSizeAs(subjects);
     for (String subject : subjects) {
       softly.assertThat(Files.readString(log)).as("notifications").contains(subject);
