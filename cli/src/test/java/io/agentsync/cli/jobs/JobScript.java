@@ -140,10 +140,13 @@ final class JobScript implements AutoCloseable {
         service = openService();
       }
       case "poll" -> poll(scope, step);
+      case "declare" ->
+          service.in(scope).createSyncPoint(step.word(1), Set.copyOf(names(step.word(2))));
       case "cleanup" -> run(step.arguments());
       case "deliver",
           "gather",
           "arrive",
+          "withdraw",
           "excuse",
           "abort",
           "force",

@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Judges a job or run by its program, its waits and how its agents have ended (JOB-9). */
@@ -26,6 +28,7 @@ public final class JobJudge {
   private final List<JobAgent> running;
   private final boolean abandoned;
   private final List<JobAgent> stoppedMembers;
+  private final Set<String> unusedDeclarations;
 
   private JobJudge(JobFacts job) {
     this.job = job;
@@ -34,6 +37,17 @@ public final class JobJudge {
     this.abandoned = job.gathers().anyMatch(Gather::abandoned);
     this.stoppedMembers =
         membersAmong(job.agents().stream().filter(it -> it.latest().stop().isPresent()).toList());
+    this.unusedDeclarations = findUnusedDeclarations();
+  }
+
+  private Set<String> findUnusedDeclarations() {
+    if (program.isEmpty() || isRunning(program.get().ending()) || !running.isEmpty()) {
+      return Set.of();
+    }
+    JobAgent latest = Program.agentOf(job).orElseThrow();
+    return waits(it -> program.get().hasLeftUnused(it, latest)).stream()
+        .map(JobWait::id)
+        .collect(Collectors.toSet());
   }
 
   private List<JobAgent> membersAmong(List<JobAgent> agents) {
@@ -58,7 +72,8 @@ public final class JobJudge {
           none,
           none,
           none,
-          List.of());
+          List.of(),
+          Set.of());
     }
     List<JobAgent> failed =
         needed(this::failsTheJob).sorted(Comparator.comparing(JobAgent::lastSign)).toList();
@@ -85,7 +100,11 @@ public final class JobJudge {
         outcome == JobOutcome.RUNNING && job.cleanedUp() ? JobOutcome.ABANDONED : outcome,
         failed,
         Stream.concat(working.stream(), workersOf(waits(JobWait::isAbandoned))).distinct().toList(),
-        waits(it -> it.isHandled() || it.isUnused()));
+        waits(this::isSettledByProgram));
+  }
+
+  private boolean isSettledByProgram(JobWait wait) {
+    return wait.isHandled() || wait.isUnused() || unusedDeclarations.contains(wait.id());
   }
 
   /** Returns the verdict on a job whose waits and agents speak for themselves. */
@@ -101,7 +120,8 @@ public final class JobJudge {
         harmless,
         List.of(),
         List.of(),
-        stoppedMembers);
+        stoppedMembers,
+        unusedDeclarations);
   }
 
   /** Returns the verdict on a job in which only the waits that are in use can raise an alarm. */
@@ -116,7 +136,8 @@ public final class JobJudge {
         waits(it -> !it.hasLiveLead()),
         List.of(),
         toRedo,
-        stoppedMembers);
+        stoppedMembers,
+        unusedDeclarations);
   }
 
   private JobVerdict afterFailure(Program cause, List<JobAgent> failed) {
@@ -132,10 +153,11 @@ public final class JobJudge {
         List.of(),
         workersOf(job.waits()).toList(),
         program,
-        waits(it -> it.isHandled() || it.isUnused()),
+        waits(this::isSettledByProgram),
         waits(it -> cause.hasLeftBehind(it) && !it.hasLiveLead()),
         List.of(),
-        stoppedMembers);
+        stoppedMembers,
+        unusedDeclarations);
   }
 
   private JobOutcome outcome(boolean anyFailure, boolean anyWorking) {
@@ -153,7 +175,7 @@ public final class JobJudge {
     if (!left.isEmpty()) {
       return workersOf(left).findAny().isPresent() ? JobOutcome.RUNNING : JobOutcome.ABANDONED;
     }
-    if (anyWorking || anyWait(it -> it.countsAs(SyncState.READY))) {
+    if (anyWorking || anyWait(this::hasYetToBegin)) {
       return JobOutcome.RUNNING;
     }
     if (!stoppedMembers.isEmpty()) {
@@ -166,6 +188,10 @@ public final class JobJudge {
     return waits(it -> it.isHandled() || (it.status().partial() && !it.isUnused())).isEmpty()
         ? JobOutcome.GOOD
         : JobOutcome.PARTIAL;
+  }
+
+  private boolean hasYetToBegin(WaitStatus wait) {
+    return wait.countsAs(SyncState.READY) && !unusedDeclarations.contains(wait.status().syncId());
   }
 
   /** A large batch takes seconds to read its inputs, and until then has no gather to abandon. */

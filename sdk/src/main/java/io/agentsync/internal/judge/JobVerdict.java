@@ -4,6 +4,7 @@ import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.model.report.JobOutcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * How a job or run stands, and what its waits alone do not show.
@@ -16,6 +17,8 @@ import java.util.Optional;
  * @param leftBehind the waits whose problems are only part of the program's failure
  * @param toRedo the gathers that the job is waiting to repeat, if that decides (JOB-13)
  * @param stoppedMembers the current members of its teams whose latest ending is a stop
+ * @param unusedDeclarations the IDs of the barriers that do not count, because the program has
+ *     ended without any agent arriving there
  */
 public record JobVerdict(
     JobOutcome outcome,
@@ -26,7 +29,8 @@ public record JobVerdict(
     List<JobWait> harmless,
     List<JobWait> leftBehind,
     List<JobWait> toRedo,
-    List<JobAgent> stoppedMembers) {
+    List<JobAgent> stoppedMembers,
+    Set<String> unusedDeclarations) {
 
   /**
    * Returns the program if the job has failed because of the program, and not because of a wait.

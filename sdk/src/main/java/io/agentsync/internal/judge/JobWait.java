@@ -70,6 +70,24 @@ public record JobWait(
     return generation.filter(Generation::isUnused).isPresent();
   }
 
+  /** Returns when a barrier was declared, if it is open and has never had an arrival. */
+  Optional<Instant> onlyDeclaredAt() {
+    return generation.filter(Generation::isOnlyDeclared).map(it -> it.openedAt().wall());
+  }
+
+  /**
+   * Returns whether the previous generation has failed. A declaration that an operator has aborted
+   * before any arrival is no failed wait.
+   */
+  boolean followsFailedWait() {
+    return status.setbacks().stream()
+        .anyMatch(
+            it ->
+                it.generation() == status.status().generation() - 1
+                    && it.state() == SyncState.ERROR
+                    && (it.actor().isEmpty() || !it.arrived().isEmpty()));
+  }
+
   /** Returns the leads whose processes died before they could collect the outcome. */
   Set<String> deadLeads() {
     return gather().filter(it -> !it.open()).map(it -> it.died(dead)).orElse(Set.of());

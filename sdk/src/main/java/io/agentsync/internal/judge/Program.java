@@ -1,10 +1,12 @@
 package io.agentsync.internal.judge;
 
+import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.text.Programs;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -18,11 +20,7 @@ public record Program(JobAgent agent, Ending ending) {
 
   /** Returns a job's program, unless the job's latest work did not run under {@code resume}. */
   static Optional<Program> of(JobFacts job) {
-    JobAgent agent =
-        job.agents().stream()
-            .filter(it -> it.scope().isJob() && it.name().equals(Programs.AGENT))
-            .findFirst()
-            .orElse(null);
+    JobAgent agent = agentOf(job).orElse(null);
     if (agent == null) {
       return Optional.empty();
     }
@@ -39,6 +37,13 @@ public record Program(JobAgent agent, Ending ending) {
       program = program.previous();
     }
     return Optional.of(program);
+  }
+
+  /** Returns the agent of a job's program, with all its runs. */
+  static Optional<JobAgent> agentOf(JobFacts job) {
+    return job.agents().stream()
+        .filter(it -> it.scope().isJob() && it.name().equals(Programs.AGENT))
+        .findFirst();
   }
 
   /** Returns false for a program that is running or has returned, and for any other agent. */
@@ -86,6 +91,24 @@ public record Program(JobAgent agent, Ending ending) {
 
   public boolean wasStopped() {
     return ending instanceof Ending.Stopped;
+  }
+
+  /**
+   * Returns whether a wait is a barrier that was declared before the program ended, and has never
+   * had an arrival. The program must have ended.
+   *
+   * @param latest the program's agent with all its runs, since one that has only replayed may have
+   *     made the declaration
+   */
+  boolean hasLeftUnused(JobWait wait, JobAgent latest) {
+    Instant declared = wait.onlyDeclaredAt().orElse(null);
+    // Ignoring the declaration of a retry would turn the failure before it into a success.
+    if (declared == null || (ending instanceof Ending.Finished && wait.followsFailedWait())) {
+      return false;
+    }
+    // A death has no time, but it comes before the next heartbeat would have been late.
+    Duration unseen = latest.ending() instanceof Ending.Died ? AgentLiveness.LATE : Duration.ZERO;
+    return !declared.isAfter(latest.lastSign().plus(unseen));
   }
 
   /** Returns whether an agent is this program, unless it runs, or has failed in an earlier run. */

@@ -354,6 +354,16 @@ public final class Barrier extends Generation {
     return Collections.unmodifiableList(departures);
   }
 
+  @Override
+  public boolean isOnlyDeclared() {
+    return open() && !hasHadArrival();
+  }
+
+  /** Returns whether an arrival has ever counted here, even if it has been withdrawn since. */
+  public boolean hasHadArrival() {
+    return !claims.empty() || !departures.isEmpty();
+  }
+
   /** Returns whether it is ready again because its agents have left without giving a cause. */
   public boolean isReadyAfterDesertion() {
     return state() == SyncState.READY && !withdrawals.isEmpty() && failedCall == null;

@@ -137,6 +137,11 @@ public abstract sealed class Generation permits Barrier, Gather {
     return dismissal.equals(Optional.of(Dismissal.UNUSED));
   }
 
+  /** Returns whether it is a barrier that is declared and open, and has never had an arrival. */
+  public boolean isOnlyDeclared() {
+    return false;
+  }
+
   void dismiss(Dismissal how) {
     dismissal = Optional.of(how);
   }

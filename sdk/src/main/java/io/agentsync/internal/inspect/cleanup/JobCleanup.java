@@ -276,7 +276,8 @@ final class JobCleanup {
         && !lives.anyWaiting(job)
         && lives.runningAgent(job).isEmpty()
         && (job.cancellation().isPresent()
-            || job.newest().noneMatch(it -> it.open() && it instanceof Barrier));
+            || job.newest()
+                .noneMatch(it -> it.open() && it instanceof Barrier && !it.isOnlyDeclared()));
   }
 
   private boolean remove(StoredJob job) {

@@ -83,8 +83,12 @@ final class JobLivenessCheck {
     return found.provenAlive() || liveness == Liveness.ALIVE || liveness == Liveness.LATE;
   }
 
-  /** Returns an agent with its liveness; empty if it no longer counts as registered. */
-  Optional<AgentInfo> info(String name, Registration agent) {
+  /**
+   * Returns an agent with its liveness; empty if it no longer counts as registered (R-2).
+   *
+   * @param withHeartbeat whether to read when its session last sent a heartbeat
+   */
+  Optional<AgentInfo> info(String name, Registration agent, boolean withHeartbeat) {
     SignsOfLife found =
         agent
             .session()
@@ -92,7 +96,10 @@ final class JobLivenessCheck {
             .map(
                 it ->
                     new SignsOfLife(
-                        Optional.of(it), Optional.empty(), Optional.empty(), ProcessLife.UNKNOWN))
+                        Optional.of(it),
+                        Optional.empty(),
+                        withHeartbeat ? signs.of(name, agent).heartbeat() : Optional.empty(),
+                        ProcessLife.UNKNOWN))
             .orElseGet(() -> signs.probe(agent));
     return agent.endedWithClient(found)
         ? Optional.empty()

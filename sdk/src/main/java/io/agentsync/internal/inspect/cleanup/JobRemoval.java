@@ -20,6 +20,7 @@ import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
 import io.agentsync.internal.syncpoint.SyncRecord.Declare;
+import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.internal.syncpoint.SyncRecord.Removed;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
@@ -52,6 +53,7 @@ import org.slf4j.LoggerFactory;
 record JobRemoval(JournalStore store, TimeSource time) {
 
   private static final Logger LOG = LoggerFactory.getLogger(JobRemoval.class);
+  private static final String EXPIRED = "the job has expired";
 
   /**
    * Deregisters the agents whose sessions are dead. Once those sessions are deleted, nothing else
@@ -131,9 +133,46 @@ record JobRemoval(JournalStore store, TimeSource time) {
 
   private boolean closeAndArchive(StoredJob job) {
     GroupRemoval together = new GroupRemoval(store, JobRemoval::newOp, time);
+    // Declarations come first, so that an agent that arrives just in time finds the whole job.
+    Map<JournalName, SyncPoint> others = new LinkedHashMap<>(job.waits());
+    for (Map.Entry<JournalName, SyncPoint> wait : job.waits().entrySet()) {
+      if (isUnusedDeclaration(job, wait.getValue())) {
+        if (!removeDeclaration(wait.getKey(), wait.getValue().open().orElseThrow())) {
+          return false;
+        }
+        others.remove(wait.getKey());
+      }
+    }
     return removeAll(job.agents(), together::removeAgents, this::removeAgent)
-        && removeAll(
-            job.waits(), waits -> together.removeSyncPoints(ended(waits)), this::removeWait);
+        && removeAll(others, waits -> together.removeSyncPoints(ended(waits)), this::removeWait);
+  }
+
+  /** In a canceled job, no agent can arrive. */
+  private static boolean isUnusedDeclaration(StoredJob job, SyncPoint wait) {
+    return job.cancellation().isEmpty()
+        && wait.open().filter(Generation::isOnlyDeclared).isPresent();
+  }
+
+  /**
+   * An abort would also end the wait of an agent that has arrived since the journal was read. The
+   * loss of the missing agents is ignored in that case, and then so is the removal.
+   */
+  private boolean removeDeclaration(JournalName name, Generation declared) {
+    long number = declared.number();
+    String nonce = declared.nonce();
+    List<SyncRecord> records =
+        List.of(
+            new Lost(
+                newOp(), number, nonce, declared.missing(), EXPIRED, Optional.empty(), time.now()),
+            new Removed(newOp(), number, nonce, false, time.now()));
+    return remove(
+        new JournalFollower<>(SyncPointJournals.WITHOUT_PAYLOADS, store, name),
+        name,
+        journal -> {
+          if (journal.state().open().filter(Generation::isOnlyDeclared).isPresent()) {
+            journal.appendAndRead(records);
+          }
+        });
   }
 
   private <S> boolean removeAll(
@@ -210,8 +249,7 @@ record JobRemoval(JournalStore store, TimeSource time) {
   }
 
   private Abort abort(long number, String nonce) {
-    return new Abort(
-        newOp(), number, nonce, End.BY_CLEANUP, Optional.of("the job has expired"), time.now());
+    return new Abort(newOp(), number, nonce, End.BY_CLEANUP, Optional.of(EXPIRED), time.now());
   }
 
   private <R, S extends JournalState<R>> boolean remove(

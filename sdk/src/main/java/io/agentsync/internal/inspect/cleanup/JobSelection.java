@@ -53,9 +53,11 @@ record JobSelection(
         .map(it -> "it was canceled by " + it.actor());
   }
 
-  private Optional<String> ofOther(StoredJob job, JobLivenessCheck lives, boolean anyRunning) {
-    JobFacts facts = job.asCleanedUp(lives, now);
+  private Optional<String> ofOther(StoredJob whole, JobLivenessCheck lives, boolean anyRunning) {
+    JobFacts facts = whole.asCleanedUp(lives, now);
     JobVerdict verdict = JobJudge.judge(facts);
+    // That verdict is for the history, where no agent is running.
+    StoredJob job = anyRunning ? whole : whole.without(verdict.unusedDeclarations());
     if (verdict.awaitsNextRun()) {
       return anyRunning ? Optional.empty() : ofUnfinished(job, verdict);
     }

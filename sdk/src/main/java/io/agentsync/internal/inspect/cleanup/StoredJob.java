@@ -12,6 +12,7 @@ import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.internal.state.JournalState;
+import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JobRecord;
@@ -24,6 +25,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -145,6 +147,13 @@ record StoredJob(
     return waits.values().stream().flatMap(it -> it.newest().stream());
   }
 
+  /** Returns the same job without some of its waits. */
+  StoredJob without(Set<String> ids) {
+    Map<JournalName, SyncPoint> others = new LinkedHashMap<>(waits);
+    others.keySet().removeIf(it -> ids.contains(it.id()));
+    return new StoredJob(id, entered, cancellation, others, agents);
+  }
+
   /** Returns the newest attempt of each gather. */
   Stream<Gather> gathers() {
     return newest().flatMap(it -> it.asGather().stream());
@@ -161,6 +170,8 @@ record StoredJob(
                     it ->
                         judged.add(
                             it.forJudge(canceled, now, session -> !lives.mayLive(session)))));
+    // Only a declaration is compared with the time of a death, and heartbeats cost a request.
+    boolean anyDeclared = newest().anyMatch(Generation::isOnlyDeclared);
     List<JobAgent> parts = new ArrayList<>();
     agents.forEach(
         (name, journal) ->
@@ -169,7 +180,14 @@ record StoredJob(
                     name.id(),
                     Scope.ofJob(id),
                     RegistrationPeriod.of(List.of(journal)),
-                    journal.registration().flatMap(held -> lives.info(name.id(), held)))));
+                    journal
+                        .registration()
+                        .flatMap(
+                            held ->
+                                lives.info(
+                                    name.id(),
+                                    held,
+                                    anyDeclared && name.id().equals(Programs.AGENT))))));
     return new JobFacts(canceled, true, judged, parts);
   }
 
@@ -216,9 +234,11 @@ record StoredJob(
   }
 
   static String mark(SyncPoint point) {
-    return point
-        .newest()
-        .map(it -> it.asGather().map(Gather::lastOp).orElse(it.nonce()))
-        .orElse("");
+    Generation newest = point.newest().orElse(null);
+    if (newest instanceof Barrier barrier) {
+      // The first arrival at a declared barrier opens no generation.
+      return barrier.nonce() + (barrier.hasHadArrival() ? "" : " declared");
+    }
+    return newest instanceof Gather gather ? gather.lastOp() : "";
   }
 }

@@ -338,7 +338,9 @@ record JobSummarizer(
   }
 
   private Stream<WaitStatus> waits() {
-    return job.facts().waits().stream().map(JobWait::status);
+    return job.facts().waits().stream()
+        .filter(it -> !job.verdict().unusedDeclarations().contains(it.id()))
+        .map(JobWait::status);
   }
 
   /** Returns when things have happened in the job. What a cleanup has written does not count. */

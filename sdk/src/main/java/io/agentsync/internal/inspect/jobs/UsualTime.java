@@ -1,5 +1,6 @@
 package io.agentsync.internal.inspect.jobs;
 
+import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.inspect.FormerWorkers;
@@ -11,6 +12,7 @@ import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.judge.LatestRun;
 import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.registry.SignsOfLife;
+import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentInfo;
@@ -119,7 +121,7 @@ record UsualTime(
     if (times.isEmpty()
         || agents.size() > 2 * size
         || size > 2 * agents.size()
-        || waits.newest().stream().anyMatch(it -> it.status().state() != SyncState.COMPLETED)) {
+        || !waits.newest().stream().allMatch(UsualTime::allowsSuccess)) {
       return Optional.empty();
     }
     Instant first = times.first();
@@ -148,6 +150,11 @@ record UsualTime(
     return isSuccess(JobJudge.judge(facts).outcome()) && LatestRun.of(facts).isEmpty()
         ? Optional.of(Duration.between(times.first(), times.last()))
         : Optional.empty();
+  }
+
+  private static boolean allowsSuccess(Subject wait) {
+    return wait.status().state() == SyncState.COMPLETED
+        || wait.newest().filter(Generation::isOnlyDeclared).isPresent();
   }
 
   private static boolean isSuccess(JobOutcome outcome) {
