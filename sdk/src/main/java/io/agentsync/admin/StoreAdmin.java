@@ -50,6 +50,7 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.CleanupResult;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.ExplainedGather;
 import io.agentsync.model.report.FanOutStage;
@@ -59,6 +60,7 @@ import io.agentsync.model.report.Progress;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.Standstill;
 import io.agentsync.model.report.Survey;
+import io.agentsync.model.report.UnusedDeclaration;
 import io.agentsync.model.report.UnwritableStore;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
@@ -396,7 +398,19 @@ public final class StoreAdmin {
   }
 
   private CleanupReport cleanup(CleanupOptions options, Optional<Duration> uncollected) {
-    Arguments.require("options", options);
+    Duration age = Arguments.require("options", options).olderThan();
+    return cleanup(options, uncollected, age.isZero() ? UnusedDeclaration.LISTED_AFTER : age)
+        .report();
+  }
+
+  /**
+   * Like the other forms, for a caller that can tell an age of zero from none.
+   *
+   * @param declarationAge the age from which an unused declaration is listed as skipped
+   */
+  @SuppressWarnings("exports")
+  public CleanupResult cleanup(
+      CleanupOptions options, Optional<Duration> uncollected, Duration declarationAge) {
     if (space.inJob()
         && JobJournals.spaces(job().id()).stream().allMatch(it -> store.tombstones(it).isEmpty())) {
       job().requireKnown();
@@ -405,7 +419,8 @@ public final class StoreAdmin {
     List<Space> spaces = spacesToClean();
     // A script may have written journals by hand, without a store around them.
     if (!store.exists() && spaces.stream().allMatch(it -> combined.list(it).isEmpty())) {
-      return new CleanupReport(options.dryRun(), List.of(), List.of(), List.of(), List.of());
+      return new CleanupResult(
+          new CleanupReport(options.dryRun(), List.of(), List.of(), List.of()), List.of());
     }
     StoreCleanup cleanup =
         new StoreCleanup(
@@ -416,7 +431,7 @@ public final class StoreAdmin {
           .rememberedResults()
           .forEach(it -> it.removed(cleanup::hasRemoved, cleanup::foundAbsent, began));
     }
-    return report;
+    return cleanup.withDeclarations(report, declarationAge, audience);
   }
 
   private List<Space> spacesToClean() {

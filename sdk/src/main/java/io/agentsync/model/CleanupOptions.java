@@ -5,9 +5,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Selects what a cleanup removes. Open sync points are never removed.
+ * Selects what a cleanup removes. An open sync point is never removed, except for an unused
+ * declaration in a job whose program has ended.
  *
- * @param olderThan how long ago a sync point must have ended to be removed
+ * @param olderThan how long ago a sync point must have ended to be removed. An unused declaration
+ *     outside jobs is listed as skipped from this age, or from a day if this is zero.
  * @param states the states to remove: {@code COMPLETED}, {@code ERROR} or both
  * @param staleAgents how long ago an agent must have last been seen to be removed, or empty to keep
  *     all agents. An agent whose process may still be running is always kept.

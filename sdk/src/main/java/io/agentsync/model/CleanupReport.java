@@ -8,7 +8,8 @@ import java.util.Optional;
  *
  * @param dryRun whether this was a dry run, in which nothing was removed
  * @param removed the items that were removed, or would have been
- * @param skipped the items that have ended but were kept
+ * @param skipped the items that have ended but were kept, and old declarations outside jobs that no
+ *     agent has used
  * @param problems anything that could not be read
  * @param warnings warnings about the store or its clock, as full sentences
  */

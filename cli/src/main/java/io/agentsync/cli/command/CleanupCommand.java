@@ -12,6 +12,8 @@ import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
 import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.SyncState;
+import io.agentsync.model.report.CleanupResult;
+import io.agentsync.model.report.UnusedDeclaration;
 import io.agentsync.model.report.WaitStatus;
 import java.time.Duration;
 import java.util.Iterator;
@@ -30,8 +32,9 @@ import picocli.CommandLine.Option;
     footer =
         """
         By default, `cleanup` removes completed sync points, expired history, and files left
-        behind by dead processes. It never removes an open sync point, but it does end one whose
-        deadline has passed.
+        behind by dead processes. It keeps an open sync point, but ends one whose deadline has
+        passed. An unused declaration expires with a job whose program has ended. Outside jobs, it
+        is reported as skipped after `--older-than`, or else a day.
 
         A gather is removed like a sync point once a lead has collected its results. Any other
         gather is reported as skipped, unless `--uncollected-older-than` selects it.
@@ -50,10 +53,9 @@ final class CleanupCommand extends Subcommand<ExitCode> {
   @Option(
       names = "--older-than",
       paramLabel = "DURATION",
-      defaultValue = "0s",
       converter = DurationConverter.Age.class,
       description = "Remove only sync points that ended at least DURATION ago (default: 0s).")
-  Duration olderThan = Duration.ZERO;
+  Optional<Duration> olderThan = Optional.empty();
 
   @Option(
       names = "--state",
@@ -121,13 +123,16 @@ final class CleanupCommand extends Subcommand<ExitCode> {
       return orSilent(e.code(), e);
     }
     CleanupOptions options =
-        new CleanupOptions(olderThan, removed, staleAgents, historyOlderThan, dryRun);
+        new CleanupOptions(
+            olderThan.orElse(Duration.ZERO), removed, staleAgents, historyOlderThan, dryRun);
     try (AgentSynchronizer synchronizer = opened) {
       call.store().requireJob(synchronizer);
-      CleanupReport cleanup =
-          uncollectedOlderThan
-              .map(age -> synchronizer.cleanup(options, age))
-              .orElseGet(() -> synchronizer.cleanup(options));
+      CleanupResult result =
+          synchronizer
+              .admin()
+              .cleanup(
+                  options, uncollectedOlderThan, olderThan.orElse(UnusedDeclaration.LISTED_AFTER));
+      CleanupReport cleanup = result.report();
       // Under cron, any output becomes an email. The result of a dry run is always wanted.
       call.answers()
           .print(
@@ -136,6 +141,7 @@ final class CleanupCommand extends Subcommand<ExitCode> {
                   cleanup,
                   options,
                   keptFailures(synchronizer, cleanup),
+                  result.declarations(),
                   call.verbose()),
               dryRun);
       cleanup.warnings().forEach(warning -> call.messages().printNote("Warning: " + warning));

@@ -7,18 +7,24 @@ import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import io.agentsync.model.Durability;
+import io.agentsync.model.ManualTime;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 class CleanupTest {
@@ -79,6 +85,48 @@ class CleanupTest {
     assertThat(removed(tool.run("cleanup", "--uncollected-older-than", "0s", "--json")))
         .containsExactly("findings");
     assertThat(left()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"23,,0", "25,,1", "1,0s,1", "2,1h,1", "25,7d,0"})
+  void anUnusedDeclarationIsListedOnceItIsOldEnough(int hours, @Nullable String limit, int listed) {
+    Tool later = afterDeclaring(Duration.ofHours(hours));
+    Ran ran =
+        limit == null
+            ? later.run("cleanup", "--json")
+            : later.run("cleanup", "--json", "--older-than", limit);
+
+    assertThat(ran.json().get("skipped")).hasSize(listed);
+  }
+
+  @Test
+  void theAdviceRemovesAnUnusedDeclaration() {
+    Tool later = afterDeclaring(Duration.ofDays(2));
+    List<String> commands =
+        Pattern.compile("sync-diag ([^;\\n]+)")
+            .matcher(later.run("cleanup").out())
+            .results()
+            .map(it -> it.group(1))
+            .toList();
+    commands.forEach(it -> later.run(it.replace("'", "").split(" ", -1)));
+
+    assertThat(left()).isEmpty();
+  }
+
+  @Test
+  void aQuietCleanupSaysNothingAboutAnUnusedDeclaration() {
+    assertThat(afterDeclaring(Duration.ofDays(2)).run("cleanup", "-q"))
+        .isEqualTo(new Ran(0, "", ""));
+  }
+
+  private Tool afterDeclaring(Duration age) {
+    ManualTime time = new ManualTime();
+    try (AgentSynchronizer sync =
+        AgentSynchronizer.builder().store(directory).run("r").time(time).build()) {
+      sync.createSyncPoint("order", TestStore.AB);
+    }
+    time.advance(age);
+    return tool.by(time);
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.agentsync.cli.render.maintenance;
 import io.agentsync.cli.render.BusyStore;
 import io.agentsync.cli.render.ModelFields;
 import io.agentsync.cli.render.Report;
+import io.agentsync.cli.text.AdviceLines;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.PlainLine;
 import io.agentsync.cli.text.Table;
@@ -14,11 +15,13 @@ import io.agentsync.model.CleanupReport.Item;
 import io.agentsync.model.CleanupReport.Kind;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.report.TrimmedJobs;
+import io.agentsync.model.report.UnusedDeclaration;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +33,7 @@ import java.util.stream.Collectors;
  * What a cleanup removed, or would remove.
  *
  * @param failed the failed sync points that remain, if the text should mention them
+ * @param declarations the unused declarations among the skipped items
  * @param verbose whether the table lists every item, however many there are
  */
 public record CleanupSummary(
@@ -37,6 +41,7 @@ public record CleanupSummary(
     CleanupReport cleanup,
     CleanupOptions options,
     List<WaitStatus> failed,
+    List<UnusedDeclaration> declarations,
     boolean verbose)
     implements Report {
 
@@ -52,12 +57,13 @@ public record CleanupSummary(
     if (!removed.isEmpty() || !cleanup.skipped().isEmpty()) {
       Table table = new Table("ACTION", "KIND", "ID", "REASON");
       boolean manyRemoved = isSummarized(removed);
+      List<Item> skipped = skippedWithoutAdvice();
       if (manyRemoved) {
-        rows(table, any -> "skipped", cleanup.skipped());
+        rows(table, any -> "skipped", skipped);
         rows(table, this::action, removed);
       } else {
         rows(table, this::action, removed);
-        rows(table, any -> "skipped", cleanup.skipped());
+        rows(table, any -> "skipped", skipped);
       }
       lines.add("");
       lines.addAll(table.wrapped(style));
@@ -68,7 +74,26 @@ public record CleanupSummary(
       lines.add("");
     }
     sentences().forEach(it -> lines.addAll(style.wrap(style.plain(it))));
+    declarations.stream()
+        .min(Comparator.comparing(it -> it.target().syncId(), NameOrder.BY_VALUE))
+        .ifPresent(
+            first -> first.advice().forEach(it -> lines.addAll(AdviceLines.of("", it, style))));
+    if (declarations.size() > 1) {
+      lines.addAll(
+          style.wrap(
+              style.plain(
+                  "With -o plain, cleanup lists these commands for each unused declaration.")));
+    }
     return lines;
+  }
+
+  /** A table would break the commands, so they follow it. */
+  private List<Item> skippedWithoutAdvice() {
+    Map<Item, String> reasons = new HashMap<>();
+    declarations.forEach(it -> reasons.put(it.item(), it.reason()));
+    return cleanup.skipped().stream()
+        .map(it -> new Item(it.kind(), it.id(), reasons.getOrDefault(it, it.reason())))
+        .toList();
   }
 
   /** Only the history's own content, and the files that no one reads, are deleted. */
@@ -163,7 +188,7 @@ public record CleanupSummary(
     }
     if (sentences.isEmpty()) {
       String nothing = cleanup.dryRun() ? "Nothing would be removed" : "Nothing was removed";
-      sentences.add(failed.isEmpty() ? "Nothing to clean up" : nothing);
+      sentences.add(failed.isEmpty() && declarations.isEmpty() ? "Nothing to clean up" : nothing);
     }
     if (!failed.isEmpty()) {
       sentences.addAll(keptFailures());

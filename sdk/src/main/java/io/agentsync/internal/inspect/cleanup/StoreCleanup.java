@@ -28,6 +28,7 @@ import io.agentsync.journal.PrunedHistory;
 import io.agentsync.journal.Space;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
+import io.agentsync.model.CleanupReport.Item;
 import io.agentsync.model.CleanupReport.Kind;
 import io.agentsync.model.Durations;
 import io.agentsync.model.Moment;
@@ -35,9 +36,14 @@ import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Action.Target;
+import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.CleanupResult;
 import io.agentsync.model.report.Progress;
+import io.agentsync.model.report.UnusedDeclaration;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -53,8 +59,9 @@ import java.util.function.Supplier;
  * Implements {@code sync-diag cleanup}: removes finished sync points, gathers and jobs, stale
  * agents, old history, and whatever dead processes have left behind (W-3).
  *
- * <p>A cleanup can run while agents are using the store. It never removes an open sync point or
- * anything that it cannot read, and it checks each sync point and agent again as it removes it.
+ * <p>A cleanup can run while agents are using the store. It never removes a sync point at which an
+ * agent is waiting, or anything that it cannot read, and it checks each sync point and agent again
+ * as it removes it.
  */
 public final class StoreCleanup {
 
@@ -77,6 +84,7 @@ public final class StoreCleanup {
   private final GroupRemoval together;
   private final Moment now;
   private final Map<JournalName, Generation> ended = new LinkedHashMap<>();
+  private final Map<JournalName, Generation> declared = new LinkedHashMap<>();
   private final Map<Space, Set<String>> phases = new HashMap<>();
   private final Set<JournalName> found = new HashSet<>();
   private final Set<JournalName> deleted = new HashSet<>();
@@ -157,6 +165,28 @@ public final class StoreCleanup {
         log.skipped,
         log.problems.stream().distinct().toList(),
         List.copyOf(log.warnings));
+  }
+
+  /**
+   * Adds the unused declarations outside jobs that have reached an age to this cleanup's report.
+   */
+  public CleanupResult withDeclarations(CleanupReport report, Duration minAge, Audience audience) {
+    List<UnusedDeclaration> old = new ArrayList<>();
+    declared.forEach(
+        (name, barrier) -> {
+          Duration age = barrier.openedAt().elapsedUntil(now);
+          if (age.compareTo(minAge) >= 0) {
+            Scope place = SyncSpaces.scopeOf(name.space());
+            Target target = new Target(barrier.kind(), place, name.id(), barrier.number());
+            old.add(new UnusedDeclaration(target, age, audience));
+          }
+        });
+    List<Item> skipped = new ArrayList<>(report.skipped());
+    old.forEach(it -> skipped.add(it.item()));
+    return new CleanupResult(
+        new CleanupReport(
+            report.dryRun(), report.removed(), skipped, report.problems(), report.warnings()),
+        old);
   }
 
   /** Returns whether this cleanup has removed a sync point outside jobs. */
@@ -320,6 +350,9 @@ public final class StoreCleanup {
       cleanUncollected(name, gather);
     } else if (newest != null && newest.open()) {
       keep(name, newest);
+      if (newest.isOnlyDeclared()) {
+        declared.put(name, newest);
+      }
     } else if (newest != null && wanted(newest)) {
       if (!(newest instanceof Gather)) {
         phases.computeIfAbsent(name.space(), space -> PhaseMarks.in(view, space));
