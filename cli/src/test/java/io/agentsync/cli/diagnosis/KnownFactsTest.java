@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizedAgent;
+import io.agentsync.cli.testing.SwitchedEngine;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Cause;
@@ -42,7 +43,8 @@ class KnownFactsTest {
 
   @BeforeEach
   void open() {
-    sync = AgentSynchronizer.builder().store(store).time(time).timeout(TIMEOUT).build();
+    String location = SwitchedEngine.withoutHeartbeats(store);
+    sync = AgentSynchronizer.builder().store(location).time(time).timeout(TIMEOUT).build();
   }
 
   @AfterEach

@@ -61,6 +61,15 @@ public final class SwitchedEngine implements JournalEngine {
     return location;
   }
 
+  /**
+   * Returns a location for a client that can always write. Use it if a test advances its clock
+   * after a registered agent has waited: heartbeats are written in real time, so the last one could
+   * still show that agent as waiting.
+   */
+  public static String withoutHeartbeats(Path directory) {
+    return location(directory, () -> false, () -> false);
+  }
+
   /** Makes a client's session end as after {@code kill -9}, whenever the client is closed. */
   public static void markKilled(String location) {
     KILLED.add(location);
