@@ -51,6 +51,15 @@ final class KnownExceptions {
   }
 
   /**
+   * A failed agent that a cleanup has removed has left, so its next start may begin a new run,
+   * whose other agents get 30 seconds to start. A block that has thrown has only been restarted
+   * (R-6).
+   */
+  private static boolean beginsANewRun(Plot plot) {
+    return plot.hasCheckedANewRunEarly();
+  }
+
+  /**
    * A block's exception fails a wait immediately (R-6), whereas other agents have time to restart.
    */
   private static boolean hasNoGrace(Plot plot) {
@@ -81,6 +90,7 @@ final class KnownExceptions {
         || losesTimeOfDeath(plot)
         || (storesNoError(plot.setting) && plot.hasChangedAnError())
         || outlastsCleanup(plot)
+        || beginsANewRun(plot)
         || mergesErrors(plot)
         || (stopIsFailure(plot.setting) && plot.hasStoppedAnAgent());
   }

@@ -31,6 +31,9 @@ final class Plot {
 
   static final long TIMEOUT = Site.TIMEOUT.toSeconds();
 
+  /** How long a wait lets the agents of a new run start. */
+  private static final long STARTUP = 30;
+
   enum Shape {
     TEAM,
     BARRIER,
@@ -111,6 +114,9 @@ final class Plot {
     /** Whether an operator has dismissed its last ending. */
     boolean dismissed;
 
+    /** Whether it has ever been started again after a failure that was dismissed. */
+    boolean restartedAfterDismissal;
+
     /** Whether a wait has failed without it since it last started or completed one. */
     boolean missedAWait;
 
@@ -149,6 +155,7 @@ final class Plot {
   private boolean stoppedAny;
   private boolean repairedInGrace;
   private boolean awaitedARemovedFailure;
+  private boolean checkedANewRunEarly;
   private boolean sharedAnError;
   private boolean pausedUnusually;
   private boolean reopenedSoonAfterADeath;
@@ -322,6 +329,12 @@ final class Plot {
     }
     awaitedARemovedFailure |=
         waitingSince >= 0 && !where(it -> it.state == State.FAILED && it.dismissed).isEmpty();
+    checkedANewRunEarly |=
+        step.equals("look")
+            && waitingSince >= 0
+            && !hasLasted(waitingSince, STARTUP + ExpectedAlarms.MARGIN)
+            && running().size() < actors.size()
+            && !where(it -> it.state == State.WAITING && it.restartedAfterDismissal).isEmpty();
     pausedUnusually |= actors.values().stream().anyMatch(alarms()::mayPauseUnusually);
     phaseHadTrouble |= firstArrival >= 0 && actors.values().stream().anyMatch(alarms()::mayAlarm);
   }
@@ -332,6 +345,7 @@ final class Plot {
         // A member that joins ends the overdue wait of a team that has died.
         actor.missedAWait = waitingSince < 0 && hasLasted(firstArrival, TIMEOUT);
         repairedInGrace |= isInGrace(actor);
+        actor.restartedAfterDismissal |= actor.state == State.FAILED && actor.dismissed;
         reopenedSoonAfterADeath |=
             setting.inJob()
                 && running().isEmpty()
@@ -530,6 +544,14 @@ final class Plot {
 
   boolean hasAwaitedARemovedFailure() {
     return awaitedARemovedFailure;
+  }
+
+  /**
+   * Returns whether a check has come just after an agent began to wait for one that is down, and
+   * the waiting agent had failed, been removed, and started again.
+   */
+  boolean hasCheckedANewRunEarly() {
+    return checkedANewRunEarly;
   }
 
   /**

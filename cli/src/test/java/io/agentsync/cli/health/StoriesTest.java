@@ -70,6 +70,12 @@ class StoriesTest {
     playAll(jobStories(STORIES), seed -> violation(JobStory.of(seed)), this::shrunkJobStory);
   }
 
+  /** In this story, a failed agent is cleaned up and restarted, and waits for a stopped one. */
+  @Test
+  void aRestartAfterACleanupMayBeginANewRun() {
+    assertThat(violation(RandomStory.of(1_040_150))).isEmpty();
+  }
+
   /** A change to the steps changes every story, and could leave CI without some kind of fault. */
   @Test
   void theStoriesOfCiHaveEveryKindOfFault() {
