@@ -133,7 +133,10 @@ final class LiveCauses {
     boolean knewBefore =
         before != null && before.plus(BETWEEN_CHECKS).isAfter(first) && !at(before, call).isEmpty();
     // If nothing else is missing, an agent that has given up elsewhere is all there is to say.
-    List<Root> possible = causes.isEmpty() ? found : causes;
+    List<Root> possible = new ArrayList<>(causes.isEmpty() ? found : causes);
+    found.stream()
+        .filter(it -> it.cause().agents().stream().allMatch(this::hasStoppedWithoutARecord))
+        .forEach(possible::add);
     // If a working agent was just stopped, only the cause from before that counts (SP-21).
     boolean stopHides =
         worstOf(found).stream()
@@ -178,6 +181,16 @@ final class LiveCauses {
     return agents.stream()
         .filter(it -> it.name.equals(name) && it.gaveUpAt.isBefore(now))
         .anyMatch(it -> it.hasOnlyGivenUp() || it.gaveUpAt.plus(RECENT).isAfter(now));
+  }
+
+  /** Nothing records the stop of an unregistered agent between its waits, so it is just missing. */
+  private boolean hasStoppedWithoutARecord(String name) {
+    return agents.stream()
+        .filter(it -> it.name.equals(name) && it.gaveUpAt.isBefore(Instant.MAX))
+        .anyMatch(
+            it ->
+                !it.script.style().isRegistered()
+                    && it.entries.stream().noneMatch(Entry::wasGivenUp));
   }
 
   /** A check may see the store as it was before the clock last moved. */
