@@ -110,6 +110,15 @@ class GeneratedProgramsTest {
     assertThat(violation(270_475, RandomProgram::runs)).isEmpty();
   }
 
+  /**
+   * In this program, an agent fails, and is started again without registering. Its failure ends
+   * another agent's wait only if it wins a race, so {@link EarlierFailureTest} sets that order.
+   */
+  @Test
+  void theFailureOfAnEarlierStartIsNotPassedOn() throws Exception {
+    assertThat(violation(1_040_850, RandomProgram::runs)).isEmpty();
+  }
+
   /** In this program, an agent leaves a short wait for one that has only been stopped. */
   @Test
   void theAdviceForAWaitWithoutACauseBlamesNoAgent() throws Exception {
@@ -125,7 +134,9 @@ class GeneratedProgramsTest {
   /** Each of these programs gives up or fails in a way that few others do. */
   @ParameterizedTest
   @ValueSource(
-      longs = {114, 569, 410_026, 530_002, 540_148, 540_934, 540_966, 541_052, 541_181, 910_014})
+      longs = {
+        114, 569, 410_026, 530_002, 540_148, 540_934, 540_966, 541_052, 541_181, 910_014, 1_040_123
+      })
   void aRareWayOfGivingUpIsExplained(long seed) throws Exception {
     assertThat(violation(seed, RandomProgram::runsThatGiveUp)).isEmpty();
   }

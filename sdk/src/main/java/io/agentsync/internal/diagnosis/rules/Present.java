@@ -4,6 +4,7 @@ import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
 import io.agentsync.internal.diagnosis.facts.Facts.SessionProcess;
 import io.agentsync.internal.diagnosis.facts.TrackRecord.Pass;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
 import io.agentsync.internal.diagnosis.reason.LastProcess;
@@ -20,6 +21,7 @@ import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.Scope;
@@ -309,12 +311,35 @@ public final class Present {
         : earlier;
   }
 
-  /** Returns whether an earlier wait's cause says that an agent is down, which is at work again. */
+  /** Returns whether an earlier wait's cause says that an agent is down, which has been back. */
   boolean isBackFrom(RootCause cause, Instant failed) {
     return cause.is(Trait.NOT_RUNNING)
         && cause.agents().stream()
             .map(agent::other)
-            .anyMatch(it -> it.present().hasStartedSince(failed) && it.isAtWork());
+            .map(MissingAgent::present)
+            .anyMatch(it -> it.hasRestarted(cause, failed) || it.isBackUnregistered(cause, failed));
+  }
+
+  /** A start that has ended by now outdates a failure too, unless it has failed as well. */
+  private boolean hasRestarted(RootCause cause, Instant failed) {
+    boolean crashed = cause.kind() == CauseKind.FAILED || cause.kind() == CauseKind.DIED;
+    return hasStartedSince(failed) && (agent.isAtWork() || (crashed && agent.failure().isEmpty()));
+  }
+
+  /**
+   * Returns whether the agent has arrived without a registration since its end made a wait fail. An
+   * arrival with the status FAILED is not an end, so the same start may arrive again.
+   */
+  private boolean isBackUnregistered(RootCause cause, Instant failed) {
+    if (!cause.is(Trait.NOT_RUNNING)
+        || cause.reason() instanceof ArrivedFailed
+        || agent.registered().isPresent()) {
+      return false;
+    }
+    // An unregistered agent that was killed has no end in the registry.
+    return (cause.reason() instanceof Died || agent.at().outdated().test(agent.id()))
+        && agent.lastSeen().filter(it -> it.at().isAfter(failed)).isPresent()
+        && EndedAgentRules.placeOfDeath(agent).isEmpty();
   }
 
   /** Returns whether none of the agents that a failed wait blames has come back. */
@@ -323,7 +348,8 @@ public final class Present {
         .noneMatch(
             it ->
                 agent.here().arrived().contains(it)
-                    || agent.other(it).present().hasStartedSince(failed.due()));
+                    || agent.other(it).present().hasStartedSince(failed.due())
+                    || agent.other(it).present().isBackUnregistered(cause, failed.due()));
   }
 
   /** Outside runs, an exception from before this wait may belong to other work. */
