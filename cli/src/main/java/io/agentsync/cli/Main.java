@@ -51,6 +51,9 @@ public final class Main {
     for (String logger : List.of("session.watch.WaitCauses", "evidence.PauseLog")) {
       System.getProperties().putIfAbsent(INTERNAL_LOG_LEVEL + logger, "off");
     }
+    // A script is often deregistered by its own command, and `deregister` warns in other cases.
+    System.getProperties()
+        .putIfAbsent(INTERNAL_LOG_LEVEL + "session.agents.RemovalWarnings", "off");
     for (String logger : List.of(LoggerNames.GATHERING, LoggerNames.GATHERS)) {
       System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log." + logger, "off");
     }

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,6 +48,7 @@ public final class AgentTransaction {
   private final long longest;
   private final Map<String, Boolean> deadSessions;
   private final JournalFollower<AgentRecord, AgentState> journal;
+  private Consumer<AgentState> observer = any -> {};
   private int appends;
   private @Nullable AgentSyncException appendFailure;
 
@@ -75,6 +77,11 @@ public final class AgentTransaction {
     this.journal = new JournalFollower<>(AgentJournals.KIND, store, name);
   }
 
+  /** Passes on the state with which each operation ends. */
+  void observe(Consumer<AgentState> observer) {
+    this.observer = observer;
+  }
+
   /**
    * Runs an operation until it is done.
    *
@@ -93,6 +100,7 @@ public final class AgentTransaction {
         }
         Step<T> step = current.next(journal.state(), time.now(), ids.next());
         if (step instanceof Step.Done<T> done) {
+          observer.accept(journal.state());
           return done.result();
         }
         if (over) {

@@ -26,11 +26,13 @@ final class AgentTransactions {
 
   private final JournalStore store;
   private final SessionContext context;
+  private final RemovalWarnings removals;
   private final JournalReader<AgentRecord, AgentState> reader;
   private final Map<AgentTransaction, JournalName> running = new ConcurrentHashMap<>();
   private final Map<String, Boolean> deadSessions = RecentlyUsed.map();
 
-  AgentTransactions(JournalStore store, SessionContext context) {
+  AgentTransactions(JournalStore store, SessionContext context, RemovalWarnings removals) {
+    this.removals = removals;
     this.store = store;
     this.context = context;
     this.reader = new JournalReader<>(AgentJournals.KIND, store);
@@ -50,6 +52,7 @@ final class AgentTransactions {
             context.ids(),
             context.limits().longestAgentJournal(),
             deadSessions);
+    transaction.observe(state -> removals.check(agent, state));
     running.put(transaction, agent);
     try {
       return work.apply(transaction);
@@ -67,7 +70,14 @@ final class AgentTransactions {
   }
 
   Optional<Registration> registration(JournalName agent) {
-    return reader.read(agent).flatMap(reading -> reading.state().registration());
+    Optional<AgentState> state = reader.read(agent).map(JournalReader.Reading::state);
+    state.ifPresent(it -> removals.check(agent, it));
+    return state.flatMap(AgentState::registration);
+  }
+
+  /** Finds out in the background whether another session has deregistered a held agent. */
+  void checkSoon(JournalName agent) {
+    removals.readSoon(agent, this::registration);
   }
 
   String location(JournalName agent) {

@@ -154,9 +154,14 @@ public final class HeldAgents {
   }
 
   private void beginHolding(JournalName agent, Registration made) {
-    peers.listenForAgents(heartbeats::doubt);
+    peers.listenForAgents(this::doubt);
     heartbeats.hold(agent, made);
     own.add(agent, made);
+  }
+
+  private void doubt(JournalName agent) {
+    heartbeats.doubt(agent);
+    transactions.checkSoon(agent);
   }
 
   public Takeovers takeovers() {

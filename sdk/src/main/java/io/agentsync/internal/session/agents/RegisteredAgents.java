@@ -37,7 +37,6 @@ public final class RegisteredAgents {
     this.store = store;
     this.session = context.session();
     TimeSource time = context.time();
-    AgentTransactions transactions = new AgentTransactions(store, context);
     AgentBatches batches = new AgentBatches(store);
     Consumer<JournalName> release = agent -> held().release(agent);
     this.heartbeats =
@@ -46,6 +45,8 @@ public final class RegisteredAgents {
             time,
             Threads.scheduler("agent-sync-heartbeats"),
             () -> held().moveToPresentSession());
+    AgentTransactions transactions =
+        new AgentTransactions(store, context, new RemovalWarnings(context, heartbeats, background));
     this.activity = new ActivityTracker(time, heartbeats, activityLog);
     HeldAgentWriter writer =
         new HeldAgentWriter(
