@@ -131,6 +131,7 @@ class LatecomerTest extends BlameTestBase {
 
     assertThat(advice(causeOfTimeout()))
         .startsWith("Start c together")
+        .contains("late scripts get the first outcome only in a shared job or run")
         .doesNotContain("timeout", "run name");
   }
 

@@ -185,7 +185,8 @@ class TeamScreensTest {
   void aMemberThatWasStoppedIsOnlyToBeRestarted() {
     bob.close();
 
-    assertThat(text("diagnose")).contains("Restart bob. After a restart, it rejoins");
+    assertThat(text("diagnose"))
+        .contains("Restart bob unless it is still running. After a restart, it rejoins");
   }
 
   @Test

@@ -77,6 +77,12 @@ public sealed interface EarlierWait extends Reason {
    */
   record Latecomer(GoneOn missed, NameList late, Optional<Instant> arrived, boolean inTurn)
       implements EarlierWait {
+
+    /** Returns whether the missed generation could do without them, as with a quorum. */
+    public boolean followsCompletion() {
+      return missed.outcome() == SyncOutcome.COMPLETED;
+    }
+
     @Override
     public List<?> key() {
       return List.of(missed.key(), late, inTurn);

@@ -2,6 +2,7 @@ package io.agentsync.internal.diagnosis.rules;
 
 import io.agentsync.internal.deadlock.WaitingAgents;
 import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.Latecomer;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Withdrew;
 import io.agentsync.internal.diagnosis.reason.EndedAgent;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.CrashLoop;
@@ -184,9 +185,11 @@ public final class AbsentAgents {
         HINTS.stream().flatMap(it -> it.apply(agent, found.reason()).stream()).findFirst();
     // After a normal exit, it is the waiting agents that have to expect the agent back.
     boolean finished = found.reason() instanceof Left it && it.how() == Left.How.AFTER_ARRIVING;
+    // Whether a latecomer gets a completed outcome depends on how the latecomer is written.
+    boolean late = found.reason() instanceof Latecomer it && it.followsCompletion();
     return found
         .with(cause -> hint.map(cause::hinting).orElse(cause))
-        .with(cause -> cause.with(finished ? agent.styleOfWaiters() : agent.style()));
+        .with(cause -> cause.with(finished || late ? agent.styleOfWaiters() : agent.style()));
   }
 
   private static Absence withOwnFailure(MissingAgent agent, Absence found) {

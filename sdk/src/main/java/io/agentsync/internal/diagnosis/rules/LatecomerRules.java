@@ -7,6 +7,7 @@ import io.agentsync.internal.diagnosis.reason.Guess;
 import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
+import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -191,9 +192,16 @@ public final class LatecomerRules {
     // A process that was already running has received the outcome that it missed (SP-3).
     boolean newProcesses =
         agent.at().registry().died(before).contains(agent.id())
+            || areAllWaitingInSync(agent)
             || agent.here().arrived().stream()
                 .noneMatch(late -> Past.ranDuringPreviousGeneration(late, agent.at()));
     return !newProcesses || agent.at().past().usage().rounds() > 1;
+  }
+
+  /** Each {@code sync} is a new process, however long its script has been running. */
+  private static boolean areAllWaitingInSync(MissingAgent agent) {
+    return agent.styleOfWaiters() == Style.SCRIPT
+        && agent.generation().orElseThrow().claims().stream().allMatch(Arrive::blocking);
   }
 
   private static RootCause late(GoneOn missed, MissingAgent agent, Generation before) {

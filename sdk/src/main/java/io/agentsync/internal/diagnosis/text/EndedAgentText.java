@@ -170,7 +170,11 @@ public record EndedAgentText(CauseText text) {
               Text.of(text.first(), " was stopped", when),
               isTooLateToRestart()
                   ? "That happens when a process is shut down or interrupted, so there may be nothing to fix"
-                  : Text.of("Restart ", toRestart(), orResume()));
+                  : Text.of(
+                      "Restart ",
+                      toRestart(),
+                      reason.how() == Left.How.STOPPED ? unlessRunning() : "",
+                      orResume()));
       case AFTER_ARRIVING ->
           new Wording(
               text.headline(
@@ -179,26 +183,32 @@ public record EndedAgentText(CauseText text) {
                           ? "an earlier round"
                           : "generation " + reason.generation())),
               deregistered,
-              rejoins() ? Text.of("Restart ", toRestart()) : ifMeantToComeBack());
+              rejoins() ? Text.of("Restart ", toRestart(), unlessRunning()) : ifMeantToComeBack());
       case AFTER_WITHDRAWING ->
           new Wording(
               text.headline("gave up waiting and left"),
               deregistered,
-              Text.of("Restart ", toRestart()));
+              Text.of("Restart ", toRestart(), unlessRunning()));
       case EARLY ->
           new Wording(
               text.headline("left without " + text.kind().arriving()),
               deregistered,
-              afterLeaving());
+              afterLeaving(unlessRunning()));
     };
+  }
+
+  /** Any process can deregister an agent, and a restart would then run a second copy. */
+  private Text unlessRunning() {
+    return Text.format(" unless %s %s still running", afterRestarting(), text.are());
   }
 
   private Text ifMeantToComeBack() {
     return Text.format(
-        "If %s %s meant to come back, start %s again, and have the others wait with %s",
+        "If %s %s meant to come back, start %s again%s, and have the others wait with %s",
         text.agents(),
         text.are(),
         text.toRestart(text.them()),
+        unlessRunning(),
         text.cause().style().choose("waitForLost", "--loss-grace off"));
   }
 
@@ -208,16 +218,19 @@ public record EndedAgentText(CauseText text) {
     return next == AfterRestart.REJOINS || next == AfterRestart.WAITS_ALONE;
   }
 
-  private Text afterLeaving() {
+  private Text afterLeaving(Text condition) {
     if (rejoins()) {
-      return Text.of("Restart ", toRestart());
+      return Text.of("Restart ", toRestart(), condition);
     }
     String arrives = text.kind().arrive() + text.agree("s", "");
     return isTooLateToRestart()
         ? Text.format("Make sure that %s %s before exiting", text.agents(), arrives)
         : Text.format(
-            "Restart %s and make sure that %s %s before exiting",
-            toRestart(), afterRestarting(), arrives);
+            "Restart %s%s and make sure that %s %s before exiting",
+            toRestart(),
+            condition.isEmpty() ? "" : Text.of(condition, ","),
+            afterRestarting(),
+            arrives);
   }
 
   private Wording exitLoop(ExitLoop reason) {
@@ -269,7 +282,7 @@ public record EndedAgentText(CauseText text) {
     String what = "died";
     if (death instanceof Died it && it.orderly()) {
       what = "exited without " + text.kind().arriving();
-      advice = afterLeaving();
+      advice = afterLeaving(Text.EMPTY);
     } else if (death instanceof Died it && isFromAWait(it)) {
       advice = fixTheWait();
     } else if (death.sign().point().isPresent()) {

@@ -2,6 +2,7 @@ package io.agentsync.internal.diagnosis.text;
 
 import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Latecomer;
+import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.text.Phrases;
@@ -10,6 +11,9 @@ import java.time.Instant;
 
 /** Words a wait for which the waiting agents came too late. */
 record LatecomerText(CauseText text, Latecomer reason) {
+
+  private static final String ONLY_SHARED =
+      "scripts get the first outcome only in a shared job or run";
 
   Wording wording() {
     GoneOn missed = reason.missed();
@@ -66,10 +70,23 @@ record LatecomerText(CauseText text, Latecomer reason) {
         Text.format(
             "that generation of %s ended with %s%s, and %s arrived %s that",
             missed.syncId(), missed.outcome(), text.when(missed.ended()), late, after()),
-        text.over()
-            ? Text.format("Start %s together with %s", late, text.agents())
-            : Text.format(
-                "Unless %s %s going to arrive again, stop %s", text.agents(), text.be(), late));
+        adviceAfterSuccess(late));
+  }
+
+  /** Each call of a script begins anew (SP-3), so starting the scripts together does not help. */
+  private Text adviceAfterSuccess(Text late) {
+    Style style = text.cause().style();
+    boolean mayBeScript = reason.followsCompletion() && style != Style.JAVA;
+    if (!text.over()) {
+      return Text.format(
+          "Unless %s %s going to arrive again, stop %s%s",
+          text.agents(), text.be(), late, mayBeScript ? ". Late " + ONLY_SHARED : "");
+    } else if (!mayBeScript) {
+      return Text.format("Start %s together with %s", late, text.agents());
+    }
+    return style == Style.SCRIPT
+        ? Text.of("Late ", ONLY_SHARED, ". Give every agent the same new --job or --run")
+        : Text.format("Start %s together with %s (late %s)", late, text.agents(), ONLY_SHARED);
   }
 
   /** Returns a phrase such as {@code 3s after}. */

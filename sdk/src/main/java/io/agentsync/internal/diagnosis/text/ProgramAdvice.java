@@ -53,7 +53,8 @@ record ProgramAdvice(CauseText text) {
           fix().isEmpty() && text.cause().reason() instanceof RunningAgent
               ? " If it is still running, stop it first."
               : "";
-      return Text.of(step, step.isEmpty() ? "Run " : ", then run ", again, ".", stop, caveat());
+      String run = step.isEmpty() ? "Run " : ", then run ";
+      return Text.of(step, run, again, unlessRunning(), ".", stop, caveat());
     } else if (step.isEmpty()) {
       return step;
     }
@@ -62,6 +63,13 @@ record ProgramAdvice(CauseText text) {
             "%s. If %s %s hung, stop the process and run %s.",
             step, text.agents(), text.are(), again)
         : Text.of(step, ".");
+  }
+
+  /** Any process can deregister an agent, but only its own records an interrupt. */
+  private String unlessRunning() {
+    return text.cause().reason() instanceof Left it && it.how() != Left.How.INTERRUPTED
+        ? " unless it is still running"
+        : "";
   }
 
   private boolean hasStoppedWaiting() {

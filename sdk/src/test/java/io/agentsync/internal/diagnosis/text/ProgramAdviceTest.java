@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.internal.diagnosis.reason.Activity;
 import io.agentsync.internal.diagnosis.reason.AfterRestart;
 import io.agentsync.internal.diagnosis.reason.Alarm;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
 import io.agentsync.internal.diagnosis.reason.LastProcess;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.Reason;
@@ -72,6 +73,12 @@ class ProgramAdviceTest {
   void runsTheProgramAgainAfterAFailedWait(Reason reason) {
     assertThat(advice(reason, AfterRestart.UNKNOWN, Occasion.ENDED_BARRIER))
         .contains(", then run the program again.");
+  }
+
+  @Test
+  void theProgramOfADeregisteredAgentMayStillBeRunning() {
+    assertThat(advice(new Left(LastSign.NONE), AfterRestart.UNKNOWN, Occasion.ENDED_BARRIER))
+        .endsWith("run the program again unless it is still running.");
   }
 
   @Test
