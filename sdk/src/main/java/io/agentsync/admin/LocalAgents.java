@@ -7,18 +7,26 @@ import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.ResultValues;
+import io.agentsync.internal.follow.SignsOfLifeReader;
+import io.agentsync.internal.machine.Machine;
+import io.agentsync.internal.machine.ProcessTable;
+import io.agentsync.internal.registry.AgentProcess;
+import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.syncpoint.MissedOperation;
 import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore.Life;
+import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.report.Desertion;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.MissedGenerations;
 import io.agentsync.model.text.Scope;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -143,21 +151,52 @@ public final class LocalAgents {
    * @param generation the generation in which the agent has arrived through this synchronizer, or 0
    *     for the open one
    */
-  public List<Long> missedBefore(String syncId, long generation, String agent) {
+  public MissedGenerations missedBefore(String syncId, long generation, String agent) {
     StoreSession session = handle.present().orElse(null);
     if (session == null || scope.run().isPresent()) {
-      return List.of();
+      return MissedGenerations.NONE;
     }
     JournalName point = context.point(syncId);
     Optional<Long> arrival =
         session.findInMemory(point, it -> MissedOperation.arrivalAfterGap(it, agent, generation));
     if (arrival.isEmpty()) {
-      return List.of();
+      return MissedGenerations.NONE;
     }
     return agents
         .running(agent)
-        .map(it -> session.run(point, new MissedOperation(agent, arrival.get(), it.since())))
-        .orElse(List.of());
+        .map(it -> new MissedOperation(agent, arrival.get(), it.since(), isUnderExec(it)))
+        .map(it -> session.run(point, it))
+        .orElse(MissedGenerations.NONE);
+  }
+
+  /** Only a store on one machine records the {@code exec} above a command. */
+  private boolean isUnderExec(Registration agent) {
+    return agent.process().isPresent()
+        && (context.store().onOneMachine()
+            ? agent.evidenceSession().isPresent()
+            : agent.profile().conversation().isEmpty());
+  }
+
+  /**
+   * Returns the process of an agent, as {@code pid 42 on host}, if it is seen running on this
+   * machine, and is neither this process nor one of its ancestors.
+   */
+  public Optional<String> otherRunningProcess(String agent) {
+    return agents
+        .registration(agent)
+        .flatMap(it -> it.process().or(() -> it.session().flatMap(this::localProcessOf)))
+        .filter(it -> ProcessTable.life(it) == ProcessLife.RUNNING)
+        .map(AgentProcess::label);
+  }
+
+  /** A session has no start time of its process, so only its life rules out a reused ID. */
+  private Optional<AgentProcess> localProcessOf(String session) {
+    return new SignsOfLifeReader(context.store())
+        .info(session)
+        .filter(it -> it.life() == Life.ALIVE)
+        .flatMap(SessionInfo::holder)
+        .filter(it -> it.host().equals(Machine.hostName()))
+        .flatMap(it -> ProcessTable.describe(it.pid()));
   }
 
   /** Returns a courier for one worker of a gather, which passes its warnings to {@code notes}. */

@@ -3,22 +3,25 @@ package io.agentsync.internal.syncpoint;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.report.MissedGenerations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Finds the generations that continued without an agent between two of its arrivals, because they
- * were forced or the agent was excused. Returns their numbers in order, and appends nothing.
+ * were forced or the agent was excused, and a quorum that it missed before its first arrival.
+ * Appends nothing.
  *
  * <p>Each call of a script has a session of its own, so SP-3 never gives a script those outcomes.
  * Stopping at the previous arrival lets each one be reported once, without a record of the report.
  *
  * @param arrival the generation of the later arrival
  * @param registered when the agent was registered; what had ended by then does not count
+ * @param underExec whether the registration began with the agent's command
  */
-public record MissedOperation(String agent, long arrival, Moment registered)
-    implements Operation<List<Long>> {
+public record MissedOperation(String agent, long arrival, Moment registered, boolean underExec)
+    implements Operation<MissedGenerations> {
 
   /**
    * Returns the generation of an agent's arrival, unless the state shows that the agent has missed
@@ -39,7 +42,7 @@ public record MissedOperation(String agent, long arrival, Moment registered)
   }
 
   @Override
-  public Step<List<Long>> next(SyncPoint point, Moment now, String freshOp) {
+  public Step<MissedGenerations> next(SyncPoint point, Moment now, String freshOp) {
     OldOutcomes old = point.oldOutcomes();
     List<EndedGeneration> earlier =
         old.endedAfter(0).stream().filter(it -> it.number() < arrival).toList();
@@ -53,12 +56,44 @@ public record MissedOperation(String agent, long arrival, Moment registered)
         head -> head.after() > previous && head.at().map(this::isSinceRegistration).orElse(true))) {
       return new Step.Recall<>(this);
     }
-    return new Step.Done<>(
-        earlier.stream()
-            .filter(it -> it.number() > previous && isSinceRegistration(it.endedAt()))
+    List<EndedGeneration> sinceRegistration =
+        earlier.stream().filter(it -> isSinceRegistration(it.endedAt())).toList();
+    List<Long> needed =
+        sinceRegistration.stream()
+            .filter(it -> it.number() > previous)
             .filter(this::neededAgent)
             .map(EndedGeneration::number)
-            .toList());
+            .toList();
+    return new Step.Done<>(new MissedGenerations(needed, missedQuorum(point, sinceRegistration)));
+  }
+
+  /**
+   * Only the first arrival counts, because workers that pair up again and again miss generations
+   * all the time. With a quorum of 1, no agent expects to meet another.
+   */
+  private Optional<Long> missedQuorum(SyncPoint point, List<EndedGeneration> sinceRegistration) {
+    OldOutcomes old = point.oldOutcomes();
+    int quorum =
+        point
+            .generation(arrival)
+            .map(Generation::spec)
+            .or(() -> old.ended(arrival).map(EndedGeneration::spec))
+            .flatMap(Spec::quorum)
+            .orElse(0);
+    if (!underExec || quorum <= 1 || sinceRegistration.stream().anyMatch(it -> cameTo(it, old))) {
+      return Optional.empty();
+    }
+    return sinceRegistration.stream()
+        .filter(it -> it.number() == arrival - 1 && it.outcome() == SyncOutcome.COMPLETED)
+        .filter(it -> it.spec().quorum().isPresent() && it.spec().required().contains(agent))
+        .map(EndedGeneration::number)
+        .findFirst();
+  }
+
+  /** Only the whole generation shows an arrival that was withdrawn. */
+  private boolean cameTo(EndedGeneration past, OldOutcomes old) {
+    return past.arrived().contains(agent)
+        || old.whole(past).filter(it -> it.hasSeen(agent)).isPresent();
   }
 
   /** A quorum that is reached is meant to leave agents out. */

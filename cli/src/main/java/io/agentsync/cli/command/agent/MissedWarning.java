@@ -5,6 +5,7 @@ import io.agentsync.cli.invocation.GenerationId;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.report.MissedGenerations;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -13,7 +14,8 @@ import java.util.function.Supplier;
 
 /**
  * Warns a registered script of the generations that have continued without it since its previous
- * arrival. The check follows the arrival, so that it can neither delay it nor change an outcome.
+ * arrival, and of a quorum that it has missed before its first one. The check follows the arrival,
+ * so that it can neither delay it nor change an outcome.
  *
  * <p>{@code arrive} needs no warning: {@code --after} gives it the outcome of such a generation.
  */
@@ -31,6 +33,10 @@ final class MissedWarning implements AutoCloseable {
       "  If this script is a loop, it may now be behind the other agents. To keep a loop in step,"
           + " use `sync-diag phases`, or give every agent the same new --run and pass the number of"
           + " each round with --round.";
+
+  private static final String QUORUM_ADVICE =
+      "Late scripts get the first outcome only in a shared job or run. If the agents meet only"
+          + " once, give them all the same new --job or --run.";
 
   private final Invocation call;
   private final StoreAdmin admin;
@@ -58,7 +64,7 @@ final class MissedWarning implements AutoCloseable {
   /** A call whose arrival did not count leaves the warning to the next call. */
   void checkAfter(SyncResult result) {
     if (done.getCount() > 0 && result.arrived().contains(agent)) {
-      Supplier<List<Long>> read = () -> missedBefore(result.generation());
+      Supplier<MissedGenerations> read = () -> missedBefore(result.generation());
       admin.readWithin(TIME_AFTER_WAIT, read).ifPresent(this::print);
     }
   }
@@ -80,20 +86,35 @@ final class MissedWarning implements AutoCloseable {
     }
   }
 
-  private List<Long> missedBefore(long generation) {
+  private MissedGenerations missedBefore(long generation) {
     try {
       return admin.localAgents().missedBefore(syncId, generation, agent);
     } catch (AgentSyncException e) {
       // The outcome must not be lost for the sake of a warning.
-      return List.of();
+      return MissedGenerations.NONE;
     }
   }
 
-  private synchronized void print(List<Long> missed) {
-    if (missed.isEmpty() || done.getCount() == 0) {
+  private synchronized void print(MissedGenerations missed) {
+    if (done.getCount() == 0) {
       return;
     }
-    done.countDown();
+    if (!missed.needed().isEmpty()) {
+      done.countDown();
+      printNeeded(missed.needed());
+    }
+    if (missed.quorum().isPresent() && !call.quiet()) {
+      done.countDown();
+      printQuorum(new GenerationId(syncId, missed.quorum().get()));
+    }
+  }
+
+  private void printQuorum(GenerationId missed) {
+    String warning = "warning: %s missed the quorum of %s, and is in the next generation.";
+    call.messages().printTrouble(List.of(warning.formatted(agent, missed), QUORUM_ADVICE));
+  }
+
+  private void printNeeded(List<Long> missed) {
     int named = missed.size() > MOST_LINES ? MOST_LINES - 1 : missed.size();
     for (long generation : missed.subList(0, named)) {
       warn(new GenerationId(syncId, generation).toString());

@@ -15,6 +15,8 @@ import io.agentsync.model.Durations;
 import io.agentsync.model.Names;
 import io.agentsync.model.NearNames;
 import io.agentsync.model.RegistrySurvey;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
@@ -43,7 +45,7 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
   }
 
   /** Changes the registration and describes the change, or returns empty for an unknown agent. */
-  abstract Optional<String> change(SynchronizedAgentRegistry registry);
+  abstract Optional<String> change(AgentSynchronizer synchronizer);
 
   AgentSynchronizer open() {
     return call.store().open();
@@ -58,7 +60,7 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
   public ExitCode call() {
     try (AgentSynchronizer synchronizer = open()) {
       SynchronizedAgentRegistry registry = synchronizer.registry();
-      String sentence = change(registry).orElseThrow(() -> notRegistered(synchronizer));
+      String sentence = change(synchronizer).orElseThrow(() -> notRegistered(synchronizer));
       call.answers()
           .confirm(
               new AgentReport(
@@ -150,7 +152,8 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
     }
 
     @Override
-    Optional<String> change(SynchronizedAgentRegistry registry) {
+    Optional<String> change(AgentSynchronizer synchronizer) {
+      SynchronizedAgentRegistry registry = synchronizer.registry();
       Optional<AgentInfo> before = registry.getAgent(agent);
       AgentInfo after = registry.registerUnattended(agent, role, capabilities, metadata);
       dropped = DroppedDetails.between(before, Optional.of(after));
@@ -186,8 +189,8 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
     }
 
     @Override
-    Optional<String> change(SynchronizedAgentRegistry registry) {
-      return registry.heartbeat(agent)
+    Optional<String> change(AgentSynchronizer synchronizer) {
+      return synchronizer.registry().heartbeat(agent)
           ? Optional.of("Sent a heartbeat for " + agent)
           : Optional.empty();
     }
@@ -231,11 +234,11 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
     }
 
     @Override
-    Optional<String> change(SynchronizedAgentRegistry registry) {
+    Optional<String> change(AgentSynchronizer synchronizer) {
       String doing = action.map(text -> ": " + FreeText.action(text)).orElse("");
       String within =
           expected.map(time -> " (expected to take " + Durations.format(time) + ")").orElse("");
-      return update(registry)
+      return update(synchronizer.registry())
           ? Optional.of("%s is %s%s%s".formatted(agent, status, doing, within))
           : Optional.empty();
     }
@@ -255,15 +258,46 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
       aliases = "--deregister",
       description = "Remove an agent from the registry.")
   public static final class Deregister extends RegistrationCommand {
+
+    private Optional<String> running = Optional.empty();
+
     public Deregister(Invocation call) {
       super(call, "deregister");
     }
 
     @Override
-    Optional<String> change(SynchronizedAgentRegistry registry) {
-      return registry.deregisterAgent(agent)
+    Optional<String> change(AgentSynchronizer synchronizer) {
+      running = call.quiet() ? Optional.empty() : runningProcess(synchronizer);
+      return synchronizer.registry().deregisterAgent(agent)
           ? Optional.of("Deregistered " + agent)
           : Optional.empty();
+    }
+
+    private Optional<String> runningProcess(AgentSynchronizer synchronizer) {
+      Names.require("agent ID", agent);
+      try {
+        return synchronizer.admin().localAgents().otherRunningProcess(agent);
+      } catch (StoreUnreachableException e) {
+        throw e;
+      } catch (StoreException e) {
+        // An unreadable session must not keep its agent in the registry.
+        return Optional.empty();
+      }
+    }
+
+    @Override
+    public ExitCode call() {
+      ExitCode code = super.call();
+      running.ifPresent(this::warn);
+      return code;
+    }
+
+    private void warn(String process) {
+      String warning = "warning: the process of %s (%s) is still running.";
+      String advice =
+          "Other agents may stop waiting for %1$s. Stop that process before you start %1$s again.";
+      call.messages()
+          .printTrouble(List.of(warning.formatted(agent, process), advice.formatted(agent)));
     }
   }
 }

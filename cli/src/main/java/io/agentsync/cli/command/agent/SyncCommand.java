@@ -47,7 +47,8 @@ public final class SyncCommand extends Subcommand<ExitCode> {
       paramLabel = "N",
       description =
           "Continue as soon as N agents have arrived, instead of waiting for all of them."
-              + " Every agent must use the same quorum. Requires --with.")
+              + " Every agent must use the same quorum. Late scripts get the first outcome only in"
+              + " a shared job or run. Requires --with.")
   Optional<Integer> quorum = Optional.empty();
 
   @Option(
