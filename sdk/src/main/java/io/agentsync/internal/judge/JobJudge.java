@@ -41,13 +41,12 @@ public final class JobJudge {
   }
 
   private Set<String> findUnusedDeclarations() {
-    if (program.isEmpty() || isRunning(program.get().ending()) || !running.isEmpty()) {
+    // Even a run that has only replayed, or that other agents have outlasted, may have declared.
+    Program latest = Program.latest(job).orElse(null);
+    if (latest == null || isRunning(latest.ending()) || !running.isEmpty()) {
       return Set.of();
     }
-    JobAgent latest = Program.agentOf(job).orElseThrow();
-    return waits(it -> program.get().hasLeftUnused(it, latest)).stream()
-        .map(JobWait::id)
-        .collect(Collectors.toSet());
+    return waits(latest::hasLeftUnused).stream().map(JobWait::id).collect(Collectors.toSet());
   }
 
   private List<JobAgent> membersAmong(List<JobAgent> agents) {

@@ -76,15 +76,16 @@ public record JobWait(
   }
 
   /**
-   * Returns whether the previous generation has failed. A declaration that an operator has aborted
-   * before any arrival is no failed wait.
+   * Returns whether the previous generation has failed since a time. A declaration that an operator
+   * has aborted before any arrival is no failed wait.
    */
-  boolean followsFailedWait() {
+  boolean followsWaitThatFailedSince(Instant time) {
     return status.setbacks().stream()
         .anyMatch(
             it ->
                 it.generation() == status.status().generation() - 1
                     && it.state() == SyncState.ERROR
+                    && it.endedAt().filter(time::isAfter).isEmpty()
                     && (it.actor().isEmpty() || !it.arrived().isEmpty()));
   }
 

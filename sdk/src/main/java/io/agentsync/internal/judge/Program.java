@@ -20,8 +20,8 @@ public record Program(JobAgent agent, Ending ending) {
 
   /** Returns a job's program, unless the job's latest work did not run under {@code resume}. */
   static Optional<Program> of(JobFacts job) {
-    JobAgent agent = agentOf(job).orElse(null);
-    if (agent == null) {
+    Program program = latest(job).orElse(null);
+    if (program == null) {
       return Optional.empty();
     }
     List<Arrive> waits =
@@ -29,7 +29,6 @@ public record Program(JobAgent agent, Ending ending) {
             .flatMap(it -> it.generation().stream())
             .flatMap(it -> it.waits().stream())
             .toList();
-    Program program = of(agent);
     if (program.endedBeforeOneOf(waits)) {
       return Optional.empty();
     }
@@ -39,11 +38,12 @@ public record Program(JobAgent agent, Ending ending) {
     return Optional.of(program);
   }
 
-  /** Returns the agent of a job's program, with all its runs. */
-  static Optional<JobAgent> agentOf(JobFacts job) {
+  /** Returns the latest run of a job's program, whatever has happened since. */
+  static Optional<Program> latest(JobFacts job) {
     return job.agents().stream()
         .filter(it -> it.scope().isJob() && it.name().equals(Programs.AGENT))
-        .findFirst();
+        .findFirst()
+        .map(Program::of);
   }
 
   /** Returns false for a program that is running or has returned, and for any other agent. */
@@ -96,19 +96,17 @@ public record Program(JobAgent agent, Ending ending) {
   /**
    * Returns whether a wait is a barrier that was declared before the program ended, and has never
    * had an arrival. The program must have ended.
-   *
-   * @param latest the program's agent with all its runs, since one that has only replayed may have
-   *     made the declaration
    */
-  boolean hasLeftUnused(JobWait wait, JobAgent latest) {
+  boolean hasLeftUnused(JobWait wait) {
     Instant declared = wait.onlyDeclaredAt().orElse(null);
     // Ignoring the declaration of a retry would turn the failure before it into a success.
-    if (declared == null || (ending instanceof Ending.Finished && wait.followsFailedWait())) {
+    if (declared == null
+        || (ending instanceof Ending.Finished && wait.followsWaitThatFailedSince(began()))) {
       return false;
     }
     // A death has no time, but it comes before the next heartbeat would have been late.
-    Duration unseen = latest.ending() instanceof Ending.Died ? AgentLiveness.LATE : Duration.ZERO;
-    return !declared.isAfter(latest.lastSign().plus(unseen));
+    Duration unseen = ending instanceof Ending.Died ? AgentLiveness.LATE : Duration.ZERO;
+    return !declared.isAfter(agent.lastSign().plus(unseen));
   }
 
   /** Returns whether an agent is this program, unless it runs, or has failed in an earlier run. */
