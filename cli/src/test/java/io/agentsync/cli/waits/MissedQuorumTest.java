@@ -116,6 +116,15 @@ class MissedQuorumTest {
   }
 
   @Test
+  void aNewcomerAmongWorkersThatPairUpIsNotWarned() throws IOException {
+    start("c");
+    pair("a", "b");
+    pair("a", "b");
+
+    assertThat(pair("c", "d")).doesNotContain(WARNING);
+  }
+
+  @Test
   void aCleanupDoesNotHideTheFirstArrival() throws IOException {
     start("c");
     pair("c", "d");

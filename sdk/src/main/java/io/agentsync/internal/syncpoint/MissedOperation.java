@@ -7,6 +7,7 @@ import io.agentsync.model.report.MissedGenerations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds the generations that continued without an agent between two of its arrivals, because they
@@ -68,8 +69,9 @@ public record MissedOperation(String agent, long arrival, Moment registered, boo
   }
 
   /**
-   * Only the first arrival counts, because workers that pair up again and again miss generations
-   * all the time. With a quorum of 1, no agent expects to meet another.
+   * Only the first arrival counts, and only if no other agent has passed twice, because workers
+   * that pair up again and again miss generations all the time. With a quorum of 1, no agent
+   * expects to meet another.
    */
   private Optional<Long> missedQuorum(SyncPoint point, List<EndedGeneration> sinceRegistration) {
     OldOutcomes old = point.oldOutcomes();
@@ -80,7 +82,15 @@ public record MissedOperation(String agent, long arrival, Moment registered, boo
             .or(() -> old.ended(arrival).map(EndedGeneration::spec))
             .flatMap(Spec::quorum)
             .orElse(0);
-    if (!underExec || quorum <= 1 || sinceRegistration.stream().anyMatch(it -> cameTo(it, old))) {
+    List<String> passed =
+        sinceRegistration.stream()
+            .filter(EndedGeneration::completed)
+            .flatMap(it -> it.arrived().stream())
+            .toList();
+    if (!underExec
+        || quorum <= 1
+        || Set.copyOf(passed).size() < passed.size()
+        || sinceRegistration.stream().anyMatch(it -> cameTo(it, old))) {
       return Optional.empty();
     }
     return sinceRegistration.stream()
