@@ -184,6 +184,7 @@ public final class LocalAgents {
   public Optional<String> otherRunningProcess(String agent) {
     return agents
         .registration(agent)
+        .filter(it -> !it.hasThrown())
         .flatMap(it -> it.process().or(() -> it.session().flatMap(this::localProcessOf)))
         .filter(it -> ProcessTable.life(it) == ProcessLife.RUNNING)
         .map(AgentProcess::label);

@@ -2,14 +2,17 @@ package io.agentsync.cli.agents;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.SynchronizedAgent;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -27,10 +30,30 @@ class DeregisterRunningTest {
 
     public static void main(String[] args) throws IOException {
       try (AgentSynchronizer sync = AgentSynchronizer.open(args[0])) {
-        sync.registry().registerAgent("w", "", List.of());
+        if (args.length > 1) {
+          catchThrowable(new Failing(sync)::execute);
+        } else {
+          sync.registry().registerAgent("w", "", List.of());
+        }
         System.out.println("registered");
         System.in.readAllBytes();
       }
+    }
+  }
+
+  private static final class Failing extends SynchronizedAgent {
+    Failing(AgentSynchronizer sync) {
+      super("w", sync);
+    }
+
+    @Override
+    protected boolean validateConfig() {
+      return true;
+    }
+
+    @Override
+    protected Map<String, Object> run() {
+      throw new IllegalStateException("no luck");
     }
   }
 
@@ -56,12 +79,11 @@ class DeregisterRunningTest {
     return processes.get(0);
   }
 
-  private Process startJavaAgent() throws IOException {
+  private Process startJavaAgent(String... more) throws IOException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String classes = System.getProperty("java.class.path");
-    Process process =
-        new ProcessBuilder(java, "-cp", classes, JavaAgent.class.getName(), directory.toString())
-            .start();
+    String[] command = {java, "-cp", classes, JavaAgent.class.getName(), directory.toString()};
+    Process process = new ProcessBuilder(Tool.plus(command, more)).start();
     processes.add(process);
     assertThat(process.inputReader(UTF_8).readLine()).isEqualTo("registered");
     return process;
@@ -90,6 +112,13 @@ class DeregisterRunningTest {
     Process agent = startJavaAgent();
 
     assertThat(deregister()).startsWith(warningOf(agent));
+  }
+
+  @Test
+  void aServiceWhoseAgentHasThrownCausesNoWarning() throws IOException {
+    startJavaAgent("failing");
+
+    assertThat(deregister()).isEmpty();
   }
 
   @Test

@@ -228,6 +228,11 @@ public record Registration(
   /** Something that an agent needs from a person, such as a permission, and since when. */
   public record Need(String what, Moment since) {}
 
+  /** Returns whether an execution has ended with an exception, although its process may go on. */
+  public boolean hasThrown() {
+    return detail.rootException().isPresent();
+  }
+
   /** Returns whether an execution outside a job has thrown only because its own wait had failed. */
   public boolean hasPassedOn() {
     return FailureOrigin.of(detail) == FailureOrigin.FAILED_WAIT;

@@ -68,7 +68,7 @@ final class RemovalWarnings {
     Registration removed =
         heartbeats.held(agent).flatMap(held -> removed(held, state.changes())).orElse(null);
     // A failed execution is over, so removing it is the expected way to tidy up.
-    if (removed == null || removed.detail().rootException().isPresent()) {
+    if (removed == null || removed.hasThrown()) {
       return;
     }
     if (!removed.op().equals(logged.put(agent, removed.op()))) {
