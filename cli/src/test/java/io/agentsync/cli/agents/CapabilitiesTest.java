@@ -130,6 +130,7 @@ class CapabilitiesTest {
         "--sort-key name --bypass cache -p 8080",
         "reset the password tomorrow",
         "root@tcp(db:3306)/app mysql://root@tcp(db)/app",
+        "owner:ann@team(infra)",
         "mailto:ann@example.org app:1.2@sha256:ab12"
       })
   void verboseShowsOrdinaryValues(String value) {

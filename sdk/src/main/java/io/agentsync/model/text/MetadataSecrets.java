@@ -30,7 +30,7 @@ final class MetadataSecrets {
 
   /** The password may contain an {@code @} too, so it extends to the last one that fits. */
   private static final String PASSWORD_AND_PROTOCOL =
-      "((?:(?!@(?:tcp|unix)\\()%s){1,2000})@(?:\\w{1,30}\\([^)]{0,200}\\)?|(?:tcp|unix)?/)";
+      "((?:(?!@(?:tcp|unix)\\()%s){1,2000})@(?:(?:tcp[46]?|unix|cloudsql[\\w-]{0,30})\\([^)]{0,200}\\)?|(?:tcp|unix)?/)";
 
   /** In each pattern, the first group is the secret. */
   private static final List<Pattern> OPTIONS =
@@ -46,7 +46,8 @@ final class MetadataSecrets {
   private static final List<Pattern> ADDRESSES =
       List.of(
           // user:abc@tcp(host)/db, the form of Go's MySQL driver, with or without a scheme
-          Pattern.compile("\\w:(?!//[\\w.-]*+[:@])" + PASSWORD_AND_PROTOCOL.formatted("\\S")),
+          Pattern.compile(
+              "[\\w\\p{L}]:(?!//[\\w.-]*+[:@])" + PASSWORD_AND_PROTOCOL.formatted("\\S")),
           // Its password can have spaces only if it is clear where the address begins.
           Pattern.compile(
               "(?:^|[\"'])[A-Za-z_][\\w.-]*+:(?! |//)" + PASSWORD_AND_PROTOCOL.formatted(".")));
