@@ -229,6 +229,34 @@ class AskingFuturesTest {
   }
 
   @Test
+  void aStageOnAnotherExecutorDoesNotWaitForTheOthers() throws Exception {
+    assertTakesLessThanASecond(
+        wait -> {
+          FutureTask<?> get = new FutureTask<>(() -> wait.future().get(1, MINUTES));
+          var unused = wait.future().thenRun(released::join);
+          unused = wait.future().thenRunAsync(get, task -> new Thread(task).start());
+          long began = System.nanoTime();
+          wait.end().run();
+          get.get();
+          return Duration.ofNanos(System.nanoTime() - began);
+        });
+  }
+
+  @Test
+  void anAgentThatRunsInSupplyAsyncWaitsForItsStages() {
+    Wait wait = begin(Kind.BARRIER);
+    CompletableFuture<Void> save =
+        wait.future().thenRun(() -> Threads.pause(MILLISECONDS.toNanos(150)));
+    FutureTask<Duration> get = new FutureTask<>(() -> timeToEndAndGet(wait, MINUTE));
+
+    CompletableFuture.runAsync(get).join();
+
+    assertThat(get)
+        .succeedsWithin(MINUTE)
+        .matches(it -> save.isDone() || it.compareTo(SECOND) >= 0);
+  }
+
+  @Test
   void anInterruptDuringTheWaitForStagesLeavesTheOutcome() throws Exception {
     Wait wait = begin(Kind.GATHER);
     var unused = wait.future().thenRun(released::join);

@@ -49,9 +49,6 @@ public class CallFuture<T> extends AwaitedFuture<T> {
   /** Also counts from the outcome. A longer wait would make an agent late for its next barrier. */
   private static final long FOR_STAGES_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** Set while a thread is running the stages of any such future. */
-  private static final ThreadLocal<Boolean> IN_STAGES = ThreadLocal.withInitial(() -> false);
-
   /** A value, unless there is a failure. Compared by identity, to tell whose outcome counts. */
   static final class Outcome<T> {
     private final @Nullable T value;
@@ -172,8 +169,6 @@ public class CallFuture<T> extends AwaitedFuture<T> {
   private void reactAndComplete() {
     Outcome<T> known = Objects.requireNonNull(outcome());
     reactIfSettled();
-    Boolean nested = IN_STAGES.get();
-    IN_STAGES.set(true);
     publishers.incrementAndGet();
     try {
       completing.countDown();
@@ -186,7 +181,6 @@ public class CallFuture<T> extends AwaitedFuture<T> {
       if (publishers.decrementAndGet() == 0) {
         published.countDown();
       }
-      IN_STAGES.set(nested);
     }
   }
 
@@ -246,11 +240,14 @@ public class CallFuture<T> extends AwaitedFuture<T> {
 
   @Override
   final void awaitStages(long maxNanos) {
-    if (outcome() == null || mayWaitForItself() || IN_STAGES.get()) {
+    if (outcome() == null) {
       return;
     }
     if (!super.isDone() && !publishIfNoStages()) {
       reactIfSettled();
+    }
+    if (published.getCount() == 0 || mayWaitForItself() || isInAStage()) {
+      return;
     }
     try {
       long left = decidedAt + FOR_STAGES_NANOS - Ticker.SYSTEM.nanos();
@@ -259,6 +256,20 @@ public class CallFuture<T> extends AwaitedFuture<T> {
       // The outcome was faster than the interrupt, so it stands.
       Thread.currentThread().interrupt();
     }
+  }
+
+  /**
+   * A stage can run on any thread, so only the stack shows it. The task of {@code runAsync} or
+   * {@code supplyAsync} is not a stage.
+   */
+  private static boolean isInAStage() {
+    String jdk = CompletableFuture.class.getName();
+    return StackWalker.getInstance()
+        .walk(
+            frames ->
+                frames
+                    .map(StackWalker.StackFrame::getClassName)
+                    .anyMatch(it -> it.startsWith(jdk) && !it.startsWith(jdk + "$Async")));
   }
 
   private boolean mayWaitForItself() {
