@@ -25,7 +25,7 @@ import io.agentsync.model.Arguments;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.report.Desertion;
 import io.agentsync.model.report.Explanation;
-import io.agentsync.model.report.MissedGenerations;
+import io.agentsync.model.report.MissedByScript;
 import io.agentsync.model.text.Scope;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -151,22 +151,22 @@ public final class LocalAgents {
    * @param generation the generation in which the agent has arrived through this synchronizer, or 0
    *     for the open one
    */
-  public MissedGenerations missedBefore(String syncId, long generation, String agent) {
+  public MissedByScript missedBefore(String syncId, long generation, String agent) {
     StoreSession session = handle.present().orElse(null);
     if (session == null || scope.run().isPresent()) {
-      return MissedGenerations.NONE;
+      return MissedByScript.NONE;
     }
     JournalName point = context.point(syncId);
     Optional<Long> arrival =
         session.findInMemory(point, it -> MissedOperation.arrivalAfterGap(it, agent, generation));
     if (arrival.isEmpty()) {
-      return MissedGenerations.NONE;
+      return MissedByScript.NONE;
     }
     return agents
         .running(agent)
         .map(it -> new MissedOperation(agent, arrival.get(), it.since(), isUnderExec(it)))
         .map(it -> session.run(point, it))
-        .orElse(MissedGenerations.NONE);
+        .orElse(MissedByScript.NONE);
   }
 
   /** Only a store on one machine records the {@code exec} above a command. */

@@ -3,7 +3,7 @@ package io.agentsync.internal.syncpoint;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOutcome;
-import io.agentsync.model.report.MissedGenerations;
+import io.agentsync.model.report.MissedByScript;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,7 @@ import java.util.Set;
  * @param underExec whether the registration began with the agent's command
  */
 public record MissedOperation(String agent, long arrival, Moment registered, boolean underExec)
-    implements Operation<MissedGenerations> {
+    implements Operation<MissedByScript> {
 
   /**
    * Returns the generation of an agent's arrival, unless the state shows that the agent has missed
@@ -43,7 +43,7 @@ public record MissedOperation(String agent, long arrival, Moment registered, boo
   }
 
   @Override
-  public Step<MissedGenerations> next(SyncPoint point, Moment now, String freshOp) {
+  public Step<MissedByScript> next(SyncPoint point, Moment now, String freshOp) {
     OldOutcomes old = point.oldOutcomes();
     List<EndedGeneration> earlier =
         old.endedAfter(0).stream().filter(it -> it.number() < arrival).toList();
@@ -65,7 +65,7 @@ public record MissedOperation(String agent, long arrival, Moment registered, boo
             .filter(this::neededAgent)
             .map(EndedGeneration::number)
             .toList();
-    return new Step.Done<>(new MissedGenerations(needed, missedQuorum(point, sinceRegistration)));
+    return new Step.Done<>(new MissedByScript(needed, missedQuorum(point, sinceRegistration)));
   }
 
   /**

@@ -5,7 +5,7 @@ import io.agentsync.cli.invocation.GenerationId;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.SyncResult;
-import io.agentsync.model.report.MissedGenerations;
+import io.agentsync.model.report.MissedByScript;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -64,7 +64,7 @@ final class MissedWarning implements AutoCloseable {
   /** A call whose arrival did not count leaves the warning to the next call. */
   void checkAfter(SyncResult result) {
     if (done.getCount() > 0 && result.arrived().contains(agent)) {
-      Supplier<MissedGenerations> read = () -> missedBefore(result.generation());
+      Supplier<MissedByScript> read = () -> missedBefore(result.generation());
       admin.readWithin(TIME_AFTER_WAIT, read).ifPresent(this::print);
     }
   }
@@ -86,16 +86,16 @@ final class MissedWarning implements AutoCloseable {
     }
   }
 
-  private MissedGenerations missedBefore(long generation) {
+  private MissedByScript missedBefore(long generation) {
     try {
       return admin.localAgents().missedBefore(syncId, generation, agent);
     } catch (AgentSyncException e) {
       // The outcome must not be lost for the sake of a warning.
-      return MissedGenerations.NONE;
+      return MissedByScript.NONE;
     }
   }
 
-  private synchronized void print(MissedGenerations missed) {
+  private synchronized void print(MissedByScript missed) {
     if (done.getCount() == 0) {
       return;
     }

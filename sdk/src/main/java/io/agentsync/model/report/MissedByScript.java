@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param quorum the previous generation, if it reached its quorum while the script was on its way
  *     to its first arrival
  */
-public record MissedGenerations(List<Long> needed, Optional<Long> quorum) {
+public record MissedByScript(List<Long> needed, Optional<Long> quorum) {
 
-  public static final MissedGenerations NONE = new MissedGenerations(List.of(), Optional.empty());
+  public static final MissedByScript NONE = new MissedByScript(List.of(), Optional.empty());
 }
