@@ -168,6 +168,21 @@ public final class Agent implements AutoCloseable {
   }
 
   /**
+   * Joins a team as a {@linkplain Phases guest}, which needs no list of the members. This waits
+   * until the team admits the agent at the start of a round, even if that team has not started yet.
+   * A restarted guest that is still a member continues as with {@code joinPhases}.
+   *
+   * @throws InvalidRequestException if the phases are invalid or differ from the team's, or the
+   *     agent is a named member, or is already in another team
+   * @throws SyncFailedException if the job is canceled
+   * @throws InterruptedException if the thread is interrupted, which ends the application. If the
+   *     admission was faster, it stands, and the interrupt flag is set.
+   */
+  public Phases joinPhasesAsGuest(String... phases) throws InterruptedException {
+    return Phases.joinAsGuest(joined.phaseWaits(), phases);
+  }
+
+  /**
    * Prepares to collect the results of workers. The agent does not wait until you call {@link
    * Gathering#await}.
    *

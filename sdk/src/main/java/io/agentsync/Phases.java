@@ -47,9 +47,28 @@ import java.util.Set;
  * the store. The {@linkplain SynchronizerBuilder#timeout timeout} only decides when the health
  * check reports a wait. Make it longer than a member normally waits.
  *
- * <p><b>Changing the members.</b> Restart the team with another list. The team stops waiting for a
- * member once all others have arrived without listing it, and it is dead or deregistered. If one
- * member's list has a typo, the others wait until it is corrected.
+ * <p><b>Guests.</b> The agents on the team's list are its <em>named members</em>. A <em>guest</em>
+ * is a further member that {@linkplain SynchronizedAgent#joinPhasesAsGuest joins} at the start of a
+ * round, and {@linkplain #leave leaves} after any phase, while the others keep running. Each
+ * completed phase fixes the guests of the next one, so all can divide their work by {@link
+ * #members}:
+ *
+ * <pre>{@code
+ * Phases phases = me.joinPhasesAsGuest("collect", "process");
+ * while (phases.members().contains(me.name())) {
+ *   work(phases.current(), phases.members());
+ *   phases.advance(); // Any thread may have called phases.leave().
+ * }
+ * }</pre>
+ *
+ * <p>A guest that is killed or fails has 15 seconds to come back, once in each phase. After that,
+ * or if it has finished or was stopped, the others excuse it. A phase that completes without a
+ * guest drops that guest, and the result's {@link SyncResult#excused excused} and {@link
+ * SyncResult#missing missing} show whose work is absent.
+ *
+ * <p><b>Changing the named members.</b> Restart the team with another list. The team stops waiting
+ * for a member once all others have arrived without listing it, and it is dead or deregistered. If
+ * one member's list has a typo, the others wait until it is corrected.
  *
  * <p><b>Starting afresh.</b> A cleanup trims the history of the phases, but keeps the number of
  * rounds and the last result of each. To start again at round 1, or to change the list of phases,
@@ -73,6 +92,14 @@ public final class Phases {
       throw new InvalidRequestException(
           "Agent \"%s\" has no team to join. Name its members.".formatted(waits.agent()));
     }
+    return new Phases(Member.join(waits, team, validated(phases)));
+  }
+
+  static Phases joinAsGuest(PhaseWaits waits, String... phases) throws InterruptedException {
+    return new Phases(Member.joinAsGuest(waits, validated(phases)));
+  }
+
+  private static List<String> validated(String... phases) {
     List<String> names = Arrays.asList(Arguments.require("phases", phases));
     Names.requireAll("sync point ID", names);
     if (names.isEmpty() || Set.copyOf(names).size() < names.size()) {
@@ -80,7 +107,7 @@ public final class Phases {
           "The phases %s are not valid. Name at least one phase, and each only once."
               .formatted(names));
     }
-    return new Phases(Member.join(waits, team, List.copyOf(names)));
+    return List.copyOf(names);
   }
 
   /** Returns the name of the phase that this agent is to work on, which is also its sync point. */
@@ -91,6 +118,28 @@ public final class Phases {
   /** Returns the number of the current pass through all phases, starting at 1. */
   public long round() {
     return member.round();
+  }
+
+  /**
+   * Returns the named members and the guests of the current phase, sorted. Every member of a phase
+   * gets the same set, even after a restart, unless the list of named members is being changed. A
+   * guest that has left or was dropped is no longer in the set. This method does not read the
+   * store.
+   */
+  public Set<String> members() {
+    return member.members();
+  }
+
+  /**
+   * Makes the current phase this guest's last, so that no work is lost: it finishes the phase,
+   * {@link #advance} returns the outcome, and {@link #members} then lacks this agent. If the phase
+   * has just completed, or the store cannot be reached in time, the guest does one more. This does
+   * not wait for the team, and may be called again.
+   *
+   * @throws InvalidRequestException if this agent is a named member
+   */
+  public void leave() {
+    member.leave();
   }
 
   /**
@@ -105,7 +154,8 @@ public final class Phases {
    *     different teams
    * @throws StoreException if the store fails in a way that retrying cannot fix
    * @throws AgentSyncException if the agent has been closed, another process has taken over its
-   *     name, or the store no longer has the team's position
+   *     name, or the store no longer has the team's position; also if this guest has left or has
+   *     been dropped, or all named members have finished
    * @throws InterruptedException if the thread is interrupted, which withdraws the arrival
    */
   public SyncResult advance() throws InterruptedException {

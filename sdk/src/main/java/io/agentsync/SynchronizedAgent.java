@@ -20,6 +20,7 @@ import io.agentsync.model.SyncResult;
 import io.agentsync.model.Timeouts;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -288,6 +289,25 @@ public abstract class SynchronizedAgent {
    * @throws InterruptedException if the thread is interrupted while it waits
    */
   public Phases joinPhases(Set<String> agents, String... phases) throws InterruptedException {
+    return Phases.join(phaseWaits(), agents, phases);
+  }
+
+  /**
+   * Joins a team as a {@linkplain Phases guest}, which needs no list of the members. This waits
+   * until the team admits the agent at the start of a round, even if that team has not started yet.
+   * A restarted guest that is still a member continues as with {@code joinPhases}.
+   *
+   * @throws InvalidRequestException if the phases are invalid or differ from the team's, or the
+   *     agent is a named member, or is already in another team
+   * @throws io.agentsync.model.SyncFailedException if the job is canceled
+   * @throws InterruptedException if the thread is interrupted, which ends the application. If the
+   *     admission was faster, it stands, and the interrupt flag is set.
+   */
+  public Phases joinPhasesAsGuest(String... phases) throws InterruptedException {
+    return Phases.joinAsGuest(phaseWaits(), phases);
+  }
+
+  private PhaseWaits phaseWaits() {
     AgentExecution joined = execution;
     Runnable requireExecuting =
         () -> {
@@ -295,19 +315,13 @@ public abstract class SynchronizedAgent {
             throw notExecuting("its team's phases");
           }
         };
-    return Phases.join(
-        new PhaseWaits(
-            synchronizer.context,
-            name,
-            requireExecuting,
-            (phase, calls) -> {
-              if (joined != null) {
-                joined.joinsTeam(phase);
-              }
-            },
-            (phase, call) -> results.begin(phase).attach(call)),
-        agents,
-        phases);
+    return new PhaseWaits(
+        synchronizer.context,
+        name,
+        requireExecuting,
+        joined == null ? new HashSet<>() : joined.teams(),
+        (phase, calls) -> {},
+        (phase, call) -> results.begin(phase).attach(call));
   }
 
   // Like reportDoing, these have long names, so that they do not clash with methods of subclasses.

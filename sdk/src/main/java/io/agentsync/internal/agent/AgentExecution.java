@@ -16,6 +16,7 @@ import io.agentsync.model.Names;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.text.FreeText;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -127,12 +128,10 @@ public final class AgentExecution {
     }
   }
 
-  /** See {@link AgentLease#joinsTeam}. */
-  public void joinsTeam(String firstPhase) {
+  /** See {@link AgentLease#teams}. */
+  public Set<String> teams() {
     AgentLease held = lease;
-    if (held != null) {
-      held.joinsTeam(firstPhase);
-    }
+    return held == null ? new HashSet<>() : held.teams();
   }
 
   public boolean isNeeded() {

@@ -173,12 +173,12 @@ public final class JoinedAgent {
   /** Returns the calls by which this agent is a member of a team. */
   public PhaseWaits phaseWaits() {
     return new PhaseWaits(
-        context, name, this::requireOpen, this::joinsTeam, (phase, wait) -> cancelOnClose(wait));
-  }
-
-  private void joinsTeam(String firstPhase, PhaseWaits calls) {
-    teams.put(firstPhase, calls);
-    lease.joinsTeam(firstPhase);
+        context,
+        name,
+        this::requireOpen,
+        lease.teams(),
+        teams::put,
+        (phase, wait) -> cancelOnClose(wait));
   }
 
   /** Closes the agent for a caller whose exception, if there is one, cannot be seen from here. */

@@ -135,7 +135,12 @@ public final class Barriers {
       throws InterruptedException {
     SyncOptions none = SyncOptions.none();
     return joinAndWait(
-        syncId, agent, none, () -> expecting(agent, agents, none), Optional.of(call), begun);
+        syncId,
+        agent,
+        none,
+        () -> Optional.of(specs.of(agent, agents, none, call.timeout())),
+        Optional.of(call),
+        begun);
   }
 
   /** Runs a step that prepares an arrival, and records it if the step rejects the arrival. */

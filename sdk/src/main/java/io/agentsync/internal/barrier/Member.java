@@ -1,15 +1,23 @@
 package io.agentsync.internal.barrier;
 
+import io.agentsync.internal.barrier.PhaseWaits.Passed;
 import io.agentsync.internal.barrier.TeamFinder.Found;
 import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.session.context.Ticker;
+import io.agentsync.internal.syncpoint.GuestList;
+import io.agentsync.internal.syncpoint.GuestOperation;
 import io.agentsync.internal.syncpoint.Membership;
 import io.agentsync.internal.syncpoint.PhaseCall;
 import io.agentsync.internal.syncpoint.PhaseCount;
 import io.agentsync.internal.syncpoint.PhaseCount.OpenAttempt;
+import io.agentsync.internal.syncpoint.PhaseState;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.SyncRecord.GuestNote.Intent;
 import io.agentsync.internal.thread.Threads;
+import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.Moment;
+import io.agentsync.model.Names;
 import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
@@ -26,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,21 +54,54 @@ public final class Member {
   /**
    * Where a member is.
    *
-   * @param awaited the agents to wait for, which may be more than the member's own list names
+   * @param named the named members to wait for, which may be more than the member's own list names
+   * @param guestList what the previous phase has fixed for this one (SP-27)
+   * @param members the named members and the guests, sorted
+   * @param start when the previous phase completed, if that is known
    * @param results the last result of each phase, unless it has none or the store has lost it
    */
   private record Place(
-      PhasePosition position, Set<String> awaited, Map<String, SyncResult> results) {}
+      PhasePosition position,
+      Set<String> named,
+      GuestList guestList,
+      Set<String> members,
+      Optional<Moment> start,
+      Map<String, SyncResult> results) {
+
+    Place(
+        PhasePosition position,
+        Set<String> named,
+        GuestList guestList,
+        Optional<Moment> start,
+        Map<String, SyncResult> results) {
+      this(position, named, guestList, withGuests(named, guestList), start, results);
+    }
+
+    private static Set<String> withGuests(Set<String> named, GuestList guestList) {
+      return guestList.guests().isEmpty()
+          ? named
+          : Names.sorted(Stream.concat(named.stream(), guestList.guests().stream()).toList());
+    }
+  }
 
   private final PhaseWaits waits;
   private final TeamFinder finder;
-  private final Membership membership;
+  private final String agent;
+  private final List<String> phases;
+
+  /** The member's own list of the named members; empty if it has joined as a guest. */
+  private final Set<String> list;
+
   private volatile Place place;
+  private volatile boolean leaving;
+  private volatile boolean advancing;
 
   private Member(PhaseWaits waits, TeamFinder finder, Found found) {
     this.waits = waits;
     this.finder = finder;
-    this.membership = new Membership(finder.phases(), finder.list());
+    this.agent = waits.agent();
+    this.phases = finder.phases();
+    this.list = Names.sorted(finder.list());
     this.place = placeIn(found);
   }
 
@@ -68,19 +110,50 @@ public final class Member {
       throws InterruptedException {
     Set<String> list = new TreeSet<>(team);
     list.add(waits.agent());
-    waits.joining.accept(phases.get(0), waits);
+    waits.joinTeam(phases.get(0));
     TeamFinder finder = new TeamFinder(waits.context, waits.agent(), phases, list);
     waits.requireOwnName();
     Found found = outlastOldTeam(waits, finder, waits.retrying(finder::join));
     // Joining can take long enough for the member to be replaced, or its job to be canceled.
     waits.requireOwnName();
-    Member member = new Member(waits, finder, waits.retrying(() -> finder.unlessCanceled(found)));
+    waits.retrying(
+        () -> {
+          finder.requireNotCanceled(found.team().phase());
+          return true;
+        });
+    Member member = new Member(waits, finder, found);
     member.rivalAt(member.place).warnOfOwnList();
+    member.completeEarlierWait(found);
+    return member;
+  }
+
+  /** Does the same as a guest, once the team has admitted the agent (SP-27). */
+  public static Member joinAsGuest(PhaseWaits waits, List<String> phases)
+      throws InterruptedException {
+    String other = waits.teamOtherThan(phases.get(0)).orElse(null);
+    if (other != null) {
+      throw new InvalidRequestException(
+          "Agent \"%s\" cannot be a guest at the phases %s, because it is a member of the team whose first phase is %s, and the two teams could deadlock. Add a further phase to that team instead."
+              .formatted(waits.agent(), Phrases.some(phases), other));
+    }
+    TeamFinder finder = new TeamFinder(waits.context, waits.agent(), phases, Set.of());
+    while (true) {
+      Found found = new Applicant(waits, finder).awaitAdmission();
+      waits.joinTeam(phases.get(0));
+      Member member = new Member(waits, finder, found);
+      member.completeEarlierWait(found);
+      // That wait may have been the last one of the earlier process.
+      if (member.isInTeam()) {
+        return member;
+      }
+    }
+  }
+
+  private void completeEarlierWait(Found found) throws InterruptedException {
     Arrive earlier = found.current().finished().orElse(null);
     if (earlier != null) {
-      member.advance(earlier.payload());
+      pass(earlier.payload());
     }
-    return member;
   }
 
   /**
@@ -110,7 +183,12 @@ public final class Member {
 
   private Place placeIn(Found found) {
     Team team = found.team();
-    return new Place(team.position(), team.awaitedBy(membership.team()), found.results());
+    return new Place(
+        team.position(),
+        team.awaitedBy(list),
+        found.guestList(),
+        team.phaseStart(),
+        found.results());
   }
 
   public String phase() {
@@ -118,11 +196,42 @@ public final class Member {
   }
 
   private String phaseAt(PhasePosition position) {
-    return membership.phases().get(position.index());
+    return phases.get(position.index());
   }
 
   public long round() {
     return place.position().round();
+  }
+
+  public Set<String> members() {
+    return place.members();
+  }
+
+  private boolean isInTeam() {
+    return members().contains(agent);
+  }
+
+  /** Makes the current phase a guest's last, or the next one if this one has just completed. */
+  public void leave() {
+    Place now = place;
+    if (now.named().contains(agent)) {
+      throw new InvalidRequestException(
+          "Agent \"%s\" is a named member of its team, so it cannot leave. To remove it, stop the whole team, and start it with a list that lacks this agent."
+              .formatted(agent));
+    }
+    leaving = true;
+    if (advancing) {
+      try {
+        waits
+            .context
+            .session()
+            .run(
+                waits.context.point(phaseAt(now.position())),
+                new GuestOperation(agent, Intent.LEAVES, now.position().round()));
+      } catch (AgentSyncException e) {
+        LOG.debug("Agent {} will say with its next arrival that it is leaving.", agent, e);
+      }
+    }
   }
 
   public SyncResult advance() throws InterruptedException {
@@ -130,67 +239,145 @@ public final class Member {
   }
 
   public SyncResult advanceWith(Object payload) throws InterruptedException {
-    return advance(SyncRecordCodec.payload(waits.agent(), payload));
+    return advance(SyncRecordCodec.payload(agent, payload));
   }
 
   private SyncResult advance(Optional<StoredPayload> payload) throws InterruptedException {
-    Place from = place;
-    SyncResult result = meet(from, payload);
-    Place next = after(from, result);
-    // A member may also be replaced while it waits, and must then not begin the next phase.
-    waits.requireOwnName();
-    place = next;
+    if (!isInTeam()) {
+      throw notInTeam("is no longer a member of its team, so it cannot advance");
+    }
+    String from = toString();
+    SyncResult result = pass(payload);
+    if (!isInTeam() && !(leaving && result.arrived().contains(agent))) {
+      throw notInTeam(
+          "has been dropped, because its team has continued from %s without it".formatted(from));
+    }
     return result;
   }
 
-  private Place after(Place from, SyncResult result) throws InterruptedException {
-    boolean inStep =
-        !result.late()
-            && result.arrived().contains(waits.agent())
-            && result.required().equals(membership.team());
-    if (!inStep) {
-      warnOfRemoval(result);
+  private AgentSyncException notInTeam(String why) {
+    return new AgentSyncException(
+        "Guest \"%s\" %s. To apply again, restart it.".formatted(agent, why));
+  }
 
+  /** Waits for the team, and moves on to the place after the current one. */
+  private SyncResult pass(Optional<StoredPayload> payload) throws InterruptedException {
+    advancing = true;
+    try {
+      Place from = place;
+      Passed passed = meet(from, payload);
+      Place next = after(from, passed);
+      // A member may also be replaced while it waits, and must then not begin the next phase.
+      waits.requireOwnName();
+      place = next;
+      if (!isInTeam()) {
+        waits.leaveTeam(phases.get(0));
+      }
+      return passed.result();
+    } finally {
+      advancing = false;
+    }
+  }
+
+  private Place after(Place from, Passed passed) throws InterruptedException {
+    SyncResult result = passed.result();
+    PhaseState state = passed.state().orElse(null);
+    boolean inStep =
+        state != null
+            && !result.late()
+            && result.arrived().contains(agent)
+            && (list.isEmpty() ? state.isPhase() : namedIn(result, state.guestList()).equals(list));
+    if (state == null || !inStep) {
+      warnOfRemoval(result, from);
       return placeIn(waits.retrying(finder::find));
     }
     Map<String, SyncResult> results = new HashMap<>(from.results());
     results.put(result.syncId(), result);
-    return new Place(from.position().next(membership.phases().size()), membership.team(), results);
+    return new Place(
+        from.position().next(phases.size()),
+        list.isEmpty() ? state.members() : list,
+        state.guestList(),
+        state.completedAt(),
+        results);
+  }
+
+  private static Set<String> namedIn(SyncResult completed, GuestList after) {
+    return after.former().isEmpty()
+        ? completed.required()
+        : Names.sorted(
+            completed.required().stream().filter(it -> !after.former().contains(it)).toList());
   }
 
   /** If the others are down, a list that names only this member looks just like a smaller team. */
-  private void warnOfRemoval(SyncResult result) {
+  private void warnOfRemoval(SyncResult result, Place at) {
     List<String> removed =
-        result.excused().stream().filter(it -> !membership.team().contains(it)).toList();
+        result.excused().stream()
+            .filter(it -> !list.isEmpty() && !list.contains(it))
+            .filter(it -> !at.guestList().guests().contains(it))
+            .toList();
     if (!removed.isEmpty() && waits.claim(List.of(result.syncId(), result.generation(), removed))) {
       LOG.warn(
           "Agent {} has passed {} without {}, which its list of the team lacks. If that list is wrong, restart the team with the right one.",
-          waits.agent(),
+          agent,
           waits.context.scope().inLog(result.syncId()),
           Phrases.some(NameOrder.sorted(removed)));
     }
   }
 
-  private SyncResult meet(Place at, Optional<StoredPayload> payload) throws InterruptedException {
+  private Passed meet(Place at, Optional<StoredPayload> payload) throws InterruptedException {
     String phase = phaseAt(at.position());
     long round = at.position().round();
+    PhaseCall call = callAt(at, payload);
     RivalList rival = rivalAt(at);
+    long refusedBy = 0;
     while (true) {
       try {
-        return waits.meet(phase, at.awaited(), new PhaseCall(round, membership, payload));
+        return waits.meet(phase, at.members(), call);
       } catch (InvalidRequestException refused) {
-        return waits.retrying(() -> afterRefusal(phase, round, refused));
+        SyncResult late = waits.retrying(() -> afterRefusal(phase, round, refused));
+        return new Passed(late, Optional.empty());
       } catch (SyncFailedException failed) {
-        if (!rival.outlast(failed.result())) {
+        SyncResult result = failed.result();
+        if (result.outcome() != SyncOutcome.MISMATCH) {
+          throw failed;
+        }
+        if (list.isEmpty()) {
+          // The generation lacks this guest, but only its completion drops the guest.
+          if (waits.retrying(() -> finder.count(phase)).completed() >= round) {
+            return new Passed(result, Optional.empty());
+          }
+          Threads.pauseInterruptibly(Ticker.TICK);
+        } else if (!at.guestList().guests().isEmpty()
+            && result.generation() != refusedBy
+            && waits.retrying(() -> finder.makeWay(phase, round, result.generation()))) {
+          refusedBy = result.generation();
+        } else if (!rival.outlast(result)) {
           throw failed;
         }
       }
     }
   }
 
+  private PhaseCall callAt(Place at, Optional<StoredPayload> payload) {
+    Duration own = waits.context.settings().timeout();
+    Set<String> guests = at.guestList().guests();
+    boolean setsTimeout = !list.isEmpty() && !guests.isEmpty();
+    return new PhaseCall(
+        at.position().round(),
+        new Membership(phases, list, guests, setsTimeout ? Optional.of(own) : Optional.empty()),
+        payload,
+        list.isEmpty() ? at.guestList().timeout().orElse(own) : own,
+        at.start(),
+        () -> leaving);
+  }
+
   private RivalList rivalAt(Place at) {
-    SyncResult previous = at.results().get(Team.before(membership.phases(), at.position().index()));
-    return new RivalList(waits, finder, Optional.ofNullable(previous).map(SyncResult::required));
+    SyncResult previous = at.results().get(Team.before(phases, at.position().index()));
+    return new RivalList(
+        waits,
+        finder,
+        Optional.ofNullable(previous).map(it -> namedIn(it, at.guestList())),
+        at.guestList().guests());
   }
 
   /** A round is refused if it is no longer in the history, or if the one before has not ended. */
@@ -199,7 +386,7 @@ public final class Member {
     if (count.completed() < round - 1) {
       throw finder.startAfresh(
           "Agent \"%s\" is in round %d, but the store has only %d completed rounds of %s. It may have been deleted or restored."
-              .formatted(waits.agent(), round, count.completed(), phase));
+              .formatted(agent, round, count.completed(), phase));
     }
     if (count.completed() < round) {
       throw refused;
@@ -215,7 +402,7 @@ public final class Member {
         count.newestEnded(),
         SyncOutcome.COMPLETED,
         true,
-        membership.team(),
+        members(),
         Set.of(),
         Set.of(),
         Set.of(),
@@ -226,11 +413,11 @@ public final class Member {
   }
 
   public Optional<SyncResult> resultOf(String phase) {
-    int index = membership.phases().indexOf(phase);
+    int index = phases.indexOf(phase);
     if (index < 0) {
       throw new InvalidRequestException(
           "\"%s\" is not a phase of this team. Its phases are %s."
-              .formatted(phase, String.join(", ", membership.phases())));
+              .formatted(phase, String.join(", ", phases)));
     }
     Place now = place;
     long round = now.position().completedAt(index);

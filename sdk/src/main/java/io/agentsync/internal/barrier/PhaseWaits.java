@@ -1,9 +1,12 @@
 package io.agentsync.internal.barrier;
 
 import io.agentsync.internal.session.StoreSession;
+import io.agentsync.internal.session.SyncFuture;
 import io.agentsync.internal.synchronizer.ScopeContext;
+import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.PhaseAttempt;
 import io.agentsync.internal.syncpoint.PhaseCall;
+import io.agentsync.internal.syncpoint.PhaseState;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.InvalidRequestException;
@@ -13,6 +16,7 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -30,15 +34,24 @@ public final class PhaseWaits {
   final ScopeContext context;
   private final String agent;
   private final Runnable requireOpen;
-  final BiConsumer<String, PhaseWaits> joining;
+  private final Set<String> teams;
+  private final BiConsumer<String, PhaseWaits> joining;
   private final BiConsumer<String, CompletableFuture<SyncResult>> begun;
   private final OwnName name;
   private volatile boolean cutShort;
 
   /**
+   * A round of a phase that has completed.
+   *
+   * @param state what it has left behind; empty if the store has to be asked
+   */
+  record Passed(SyncResult result, Optional<PhaseState> state) {}
+
+  /**
    * Prepares the calls of an agent.
    *
    * @param requireOpen throws if the agent has ended
+   * @param teams the first phase of each team that the agent is in, which this class keeps current
    * @param joining receives the first phase of the team that the agent is about to join, and this
    *     object
    * @param begun receives each wait with its sync point, so that the agent's end can withdraw it
@@ -47,11 +60,13 @@ public final class PhaseWaits {
       ScopeContext context,
       String agent,
       Runnable requireOpen,
+      Set<String> teams,
       BiConsumer<String, PhaseWaits> joining,
       BiConsumer<String, CompletableFuture<SyncResult>> begun) {
     this.context = context;
     this.agent = agent;
     this.requireOpen = requireOpen;
+    this.teams = teams;
     this.joining = joining;
     this.begun = begun;
     this.name = new OwnName(context, agent);
@@ -59,6 +74,21 @@ public final class PhaseWaits {
 
   public String agent() {
     return agent;
+  }
+
+  /** Notes that the agent is a member of the team that begins with a phase. */
+  void joinTeam(String firstPhase) {
+    teams.add(firstPhase);
+    joining.accept(firstPhase, this);
+  }
+
+  void leaveTeam(String firstPhase) {
+    teams.remove(firstPhase);
+  }
+
+  /** Returns the first phase of another team that the agent is in. */
+  Optional<String> teamOtherThan(String firstPhase) {
+    return teams.stream().filter(it -> !it.equals(firstPhase)).findFirst();
   }
 
   /** Makes a call that does not wait for other agents. */
@@ -93,32 +123,38 @@ public final class PhaseWaits {
   }
 
   /** Waits until a round of a phase has completed. */
-  SyncResult meet(String phase, Set<String> awaited, PhaseCall call) throws InterruptedException {
+  Passed meet(String phase, Set<String> awaited, PhaseCall call) throws InterruptedException {
     cutShort = true;
     try {
-      SyncResult result = attemptUntilCompleted(phase, awaited, call);
+      Passed passed = attemptUntilCompleted(phase, awaited, call);
       cutShort = false;
-      return result;
+      return passed;
     } catch (SyncFailedException | InvalidRequestException e) {
       cutShort = false;
       throw e;
     }
   }
 
-  private SyncResult attemptUntilCompleted(String phase, Set<String> awaited, PhaseCall call)
+  private Passed attemptUntilCompleted(String phase, Set<String> expected, PhaseCall call)
       throws InterruptedException {
     Retries retries = retriesAt(phase + " in round " + call.round());
     Runnable unmute = () -> {};
+    Set<String> awaited = expected;
     try {
       while (true) {
         try {
-          SyncResult result = attempt(phase, awaited, call);
+          Passed passed = attempt(phase, awaited, call);
+          SyncResult result = passed.result();
           if (result.success()) {
             retries.succeeded();
-            return result;
+            return passed;
           }
-          if (!PhaseAttempt.isRepeatedAfter(result.outcome())) {
+          if (!isRepeatedAfter(result, call)) {
             throw new SyncFailedException(result, context.adviceOn(phase));
+          }
+          if (call.membership().isOfGuest()) {
+            // The named members may have been restarted with another list.
+            awaited = result.required();
           }
           // The session would otherwise log the cause again during every attempt.
           Runnable earlier = unmute;
@@ -140,12 +176,32 @@ public final class PhaseWaits {
     }
   }
 
-  private SyncResult attempt(String phase, Set<String> awaited, PhaseCall call)
+  /** A guest also outlasts the abort by which named members introduce another list (SP-27). */
+  private static boolean isRepeatedAfter(SyncResult failed, PhaseCall call) {
+    return PhaseAttempt.isRepeatedAfter(failed.outcome())
+        || (call.membership().isOfGuest()
+            && failed.outcome() == SyncOutcome.ABORTED
+            && failed.actor().equals(Optional.of(End.BY_LIBRARY))
+            && !failed.canceled());
+  }
+
+  private Passed attempt(String phase, Set<String> awaited, PhaseCall call)
       throws InterruptedException {
     requireOpen.run();
     name.require();
-    return new Barriers(context)
-        .meetInRound(phase, agent, awaited, call, wait -> begun.accept(phase, wait));
+    CompletableFuture<?>[] future = new CompletableFuture<?>[1];
+    SyncResult result =
+        new Barriers(context)
+            .meetInRound(
+                phase,
+                agent,
+                awaited,
+                call,
+                wait -> {
+                  future[0] = wait;
+                  begun.accept(phase, wait);
+                });
+    return new Passed(result, ((SyncFuture) future[0]).afterRound());
   }
 
   private static String reason(SyncResult failed, boolean withAdvice) {

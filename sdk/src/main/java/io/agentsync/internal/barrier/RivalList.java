@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +38,7 @@ final class RivalList {
   private final PhaseWaits waits;
   private final TeamFinder finder;
   private final Optional<Set<String>> lastTeam;
+  private final Set<String> guests;
 
   /** The last generation that has refused the member; 0 if none has. */
   private long refusedBy;
@@ -44,9 +46,11 @@ final class RivalList {
   /**
    * Prepares for a refusal.
    *
-   * @param lastTeam the team that has completed the previous phase, if that is known
+   * @param lastTeam the named members that have completed the previous phase, if that is known
    */
-  RivalList(PhaseWaits waits, TeamFinder finder, Optional<Set<String>> lastTeam) {
+  RivalList(
+      PhaseWaits waits, TeamFinder finder, Optional<Set<String>> lastTeam, Set<String> guests) {
+    this.guests = guests;
     this.waits = waits;
     this.finder = finder;
     this.lastTeam = lastTeam;
@@ -54,21 +58,23 @@ final class RivalList {
 
   /** Waits until another arrival could succeed. Returns false if the failure is final. */
   boolean outlast(SyncResult failure) throws InterruptedException {
+    Set<String> rival = new TreeSet<>(failure.required());
+    rival.removeAll(guests);
     if (failure.outcome() != SyncOutcome.MISMATCH
         || failure.generation() == refusedBy
-        || !Team.replacesSome(failure.required(), team())) {
+        || !Team.replacesSome(rival, team())) {
       return false;
     }
     if (refusedBy == 0) {
       if (!waits.retrying(() -> isEstablished(failure.syncId()))) {
         return false;
       }
-      if (waits.claim(List.of(failure.syncId(), failure.required(), finder.list()))) {
+      if (waits.claim(List.of(failure.syncId(), rival, finder.list()))) {
         LOG.warn(
             "Agent {} keeps waiting at {}, where another member has arrived with the list {}. Its own list is {}. Restart the members whose list is wrong.",
             waits.agent(),
             waits.context.scope().inLog(failure.syncId()),
-            shown(failure.required()),
+            shown(rival),
             shown(finder.list()));
       }
     }
@@ -135,6 +141,8 @@ final class RivalList {
   private boolean isConfirmed(OpenAttempt open) {
     List<String> arrived = open.arrivals().stream().map(Arrive::agent).toList();
     return !Collections.disjoint(arrived, team())
-        && open.required().stream().allMatch(it -> team().contains(it) || arrived.contains(it));
+        && open.required().stream()
+            .filter(it -> !guests.contains(it))
+            .allMatch(it -> team().contains(it) || arrived.contains(it));
   }
 }

@@ -12,6 +12,7 @@ import io.agentsync.internal.session.watch.SessionJobs;
 import io.agentsync.internal.synchronizer.EnvironmentVariables;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.syncpoint.CanceledCalls;
+import io.agentsync.internal.syncpoint.GuestList;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.PhaseCount;
@@ -40,19 +41,22 @@ import org.slf4j.LoggerFactory;
  * Reads where a member's team is, and decides whether the member may join it (SP-23, SP-25). A call
  * may fail with a store's error, and can then be repeated.
  *
- * @param list the member's own list of the team
+ * @param list the member's own list of the named members; empty for a guest
  */
 record TeamFinder(ScopeContext context, String agent, List<String> phases, Set<String> list) {
 
   private static final Logger LOG = LoggerFactory.getLogger(LoggerNames.PHASES);
+  private static final String OTHER_MEMBERS = "the team was restarted with other members";
 
   /**
    * One consistent reading of a team.
    *
    * @param current what the journal of its current phase says
+   * @param guestList what the previous phase has fixed for the current one
    * @param results the last result of each phase, unless it has none or the store has lost it
    */
-  record Found(Team team, PhaseCount current, Map<String, SyncResult> results) {}
+  record Found(
+      Team team, PhaseCount current, GuestList guestList, Map<String, SyncResult> results) {}
 
   /** Finds the team for a member that is starting. */
   Found join() {
@@ -66,7 +70,7 @@ record TeamFinder(ScopeContext context, String agent, List<String> phases, Set<S
   }
 
   /** Throws what an arrival would get if the job is canceled, without arriving (JOB-5). */
-  Found unlessCanceled(Found found) {
+  void requireNotCanceled(String phase) {
     SessionJobs jobs = context.session().jobs();
     Cancellation by =
         context
@@ -75,22 +79,47 @@ record TeamFinder(ScopeContext context, String agent, List<String> phases, Set<S
             .flatMap(job -> jobs.check(job, List.of()).cancellation())
             .orElse(null);
     if (by == null) {
-      return found;
+      return;
     }
-    String phase = found.team().phase();
     Operation<SyncResult> refusal =
         (point, now, op) ->
             new Step.Done<>(
-                new CanceledCalls(SessionJobs.ending(by), point, now).refusalOf(phase, list));
+                new CanceledCalls(SessionJobs.ending(by), point, now)
+                    .refusalOf(phase, list.isEmpty() ? Set.of(agent) : list));
     Cause cause = FailedWaits.ofCancellation(phase, by.job(), by.actor(), by.reason(), by.at());
     throw new SyncFailedException(
         context.session().run(context.point(phase), refusal).withCause(cause),
         context.adviceOn(phase));
   }
 
-  /** Returns the open generation that would refuse this member's list, if there is one. */
+  /**
+   * Returns the open generation that would refuse this member's list, if there is one, and the
+   * member's arrival could not simply replace it.
+   */
   Optional<OpenAttempt> obstacle(Found found) {
-    return found.current().open().filter(open -> !open.required().containsAll(list));
+    return found.current().open().filter(open -> refusesList(open) && !isHeldOnlyByGuests(open));
+  }
+
+  private boolean refusesList(OpenAttempt open) {
+    return !open.required().containsAll(list);
+  }
+
+  private boolean isHeldOnlyByGuests(OpenAttempt open) {
+    return !open.guests().isEmpty() && hasOnlyDeadArrivals(open);
+  }
+
+  /**
+   * Makes way for a list that a generation with guests has refused, and returns whether to arrive
+   * again. Guests open generations with the previous list, so an abort at the start would not last.
+   */
+  boolean makeWay(String phase, long round, long refusedBy) {
+    PhaseCount count = count(phase);
+    OpenAttempt open = count.open().filter(it -> it.number() == refusedBy).orElse(null);
+    if (open == null) {
+      // Another member with this list may have been faster.
+      return count.completed() < round;
+    }
+    return refusesList(open) && isHeldOnlyByGuests(open) && abort(phase, open, OTHER_MEMBERS);
   }
 
   /** Aborts such a generation if its team is gone, and returns where the team is afterward. */
@@ -99,7 +128,7 @@ record TeamFinder(ScopeContext context, String agent, List<String> phases, Set<S
     if (open == null || !isLeftOver(open)) {
       return found;
     }
-    abort(found.team().phase(), open, "the team was restarted with other members");
+    abort(found.team().phase(), open, OTHER_MEMBERS);
     return find();
   }
 
@@ -110,25 +139,36 @@ record TeamFinder(ScopeContext context, String agent, List<String> phases, Set<S
   Found find() {
     List<Long> earlier = List.of();
     while (true) {
-      List<PhaseCount> counts = phases.stream().map(this::count).toList();
+      List<PhaseCount> counts = counts();
       List<Long> completed = counts.stream().map(PhaseCount::completed).toList();
-      Map<String, PhaseStatus> statuses = new HashMap<>();
-      for (int i = 0; i < phases.size(); i++) {
-        statuses.put(phases.get(i), counts.get(i).status());
-      }
-      Team team = Team.of(context.scope(), phases, statuses);
+      Team team = teamOf(counts);
       // The journals are read one by one, and an operator may have moved the team in between.
       boolean confirmed = completed.equals(earlier);
       if (team.fits(completed)) {
         Map<String, SyncResult> results = results(counts);
         if (confirmed || results.size() == completed.stream().filter(it -> it > 0).count()) {
-          return new Found(team, counts.get(team.position().index()), results);
+          int index = team.position().index();
+          GuestList guestList = counts.get(Math.floorMod(index - 1, counts.size())).guestList();
+          return new Found(team, counts.get(index), guestList, results);
         }
       } else if (confirmed) {
         throw misfit(completed);
       }
       earlier = completed;
     }
+  }
+
+  /** Reads the phases one by one, so the team may move in between. */
+  List<PhaseCount> counts() {
+    return phases.stream().map(this::count).toList();
+  }
+
+  Team teamOf(List<PhaseCount> counts) {
+    Map<String, PhaseStatus> statuses = new HashMap<>();
+    for (int i = 0; i < phases.size(); i++) {
+      statuses.put(phases.get(i), counts.get(i).status());
+    }
+    return Team.of(context.scope(), phases, statuses);
   }
 
   PhaseCount count(String phase) {
@@ -184,9 +224,10 @@ record TeamFinder(ScopeContext context, String agent, List<String> phases, Set<S
             .allMatch(it -> it.since().wall().isAfter(open.openedAt()));
   }
 
+  /** Ignores the guests, which follow any list. */
   boolean hasOnlyDeadArrivals(OpenAttempt open) {
     ArrivalProcesses processes = new SignsOfLifeReader(context.store()).ofArrivals();
-    return open.arrivals().stream()
+    return open.namedArrivals().stream()
         .allMatch(it -> it.session().filter(processes::isDead).isPresent());
   }
 

@@ -10,6 +10,7 @@ import io.agentsync.internal.registry.AgentRecord.Register;
 import io.agentsync.internal.registry.AgentRecord.Removed;
 import io.agentsync.internal.registry.AgentRecord.StatusChange;
 import io.agentsync.internal.registry.AgentStop;
+import io.agentsync.internal.registry.Application;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.registry.Registration;
@@ -24,6 +25,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Proposal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -166,7 +168,8 @@ public final class AgentRecordCodec {
               expected(in),
               in.optionalFlag("processEnded"),
               ErrorDetailCodec.read(in),
-              in.optionalFlag("stopped"));
+              in.optionalFlag("stopped"),
+              application(in));
       case "beat" -> new Heartbeat(in.id("op"), in.id("registration"), in.moment());
       case "deregister" ->
           new Deregister(in.id("op"), in.id("registration"), in.moment(), failure(in), stop(in));
@@ -197,6 +200,7 @@ public final class AgentRecordCodec {
       out.putIfTrue("processEnded", it.processEnded());
       ErrorDetailCodec.write(out, it.detail());
       out.putIfTrue("stopped", it.stopped());
+      it.application().ifPresent(application -> application(out, application));
     } else if (record instanceof Heartbeat it) {
       out.put("kind", "beat").put("op", it.op()).put("registration", it.registration()).at(it.at());
     } else if (record instanceof Deregister it) {
@@ -296,7 +300,8 @@ public final class AgentRecordCodec {
                   progress.timeWithClock("actionSince"),
                   expected(progress),
                   progress.countOrZero("steps"),
-                  progress.optionalMillis("longestStepMillis").orElse(Duration.ZERO)));
+                  progress.optionalMillis("longestStepMillis").orElse(Duration.ZERO),
+                  application(progress)));
     } catch (DamagedRecordException e) {
       return Optional.empty();
     }
@@ -306,7 +311,31 @@ public final class AgentRecordCodec {
     out.begin("progress").at(it.lastReport());
     out.timeWithClock("actionSince", it.lastAction());
     out.put("expectedMillis", it.expected().map(Duration::toMillis)).put("steps", it.steps());
-    out.put("longestStepMillis", it.longestStep().toMillis()).end();
+    out.put("longestStepMillis", it.longestStep().toMillis());
+    it.application().ifPresent(application -> application(out, application));
+    out.end();
+  }
+
+  /** An invalid value is ignored, for the same reason as in {@link #expected}. */
+  private static Optional<Application> application(FieldReader record)
+      throws DamagedRecordException {
+    if (!(record.find("applies") instanceof Map<?, ?> fields)) {
+      return Optional.empty();
+    }
+    try {
+      FieldReader in = FieldReader.of(fields);
+      List<String> phases = PhaseCodec.phases(in);
+      return phases.isEmpty()
+          ? Optional.empty()
+          : in.optionalTimeout("timeoutMillis").map(it -> new Application(phases, it));
+    } catch (DamagedRecordException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static void application(FieldWriter out, Application it) {
+    out.begin("applies").put("phases", it.phases());
+    out.put("timeoutMillis", it.timeout().toMillis()).end();
   }
 
   /** An invalid value is ignored, for the same reason as in {@link #expected}. */

@@ -17,6 +17,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Ended;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
 import io.agentsync.internal.syncpoint.SyncRecord.Force;
+import io.agentsync.internal.syncpoint.SyncRecord.GuestNote;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
@@ -190,14 +191,16 @@ public final class SyncRecordCodec {
               Boolean.TRUE.equals(in.find("listed")),
               in.moment());
       case "withdraw" ->
-          new Withdraw(
-              in.id("op"),
-              in.positive("generation"),
-              in.id("nonce"),
-              in.id("claim"),
-              in.agent("agent"),
-              withdrawalReason(in),
-              in.moment());
+          PhaseCodec.readNote(
+              in,
+              new Withdraw(
+                  in.id("op"),
+                  in.positive("generation"),
+                  in.id("nonce"),
+                  in.id("claim"),
+                  in.agent("agent"),
+                  withdrawalReason(in),
+                  in.moment()));
       case "excuse" ->
           new Excuse(
               in.id("op"),
@@ -368,6 +371,9 @@ public final class SyncRecordCodec {
         CauseCodec.write(out, Optional.of(known.cause())).end();
       }
       out.at(it.at());
+    } else if (record instanceof GuestNote it) {
+      begin(out, "withdraw", it.op(), it.generation(), it.op());
+      PhaseCodec.write(out.put("claim", it.op()).put("agent", it.agent()).at(it.at()), it);
     } else if (record instanceof Excuse it) {
       begin(out, "excuse", it.op(), it.generation(), it.nonce());
       out.put("agent", it.agent()).put("actor", it.actor()).put("reason", it.reason()).at(it.at());

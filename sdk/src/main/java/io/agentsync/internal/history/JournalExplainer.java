@@ -22,6 +22,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Ended;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
 import io.agentsync.internal.syncpoint.SyncRecord.Force;
+import io.agentsync.internal.syncpoint.SyncRecord.GuestNote;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
@@ -149,6 +150,8 @@ public final class JournalExplainer {
       add("arrive", it.generation(), it.agent(), it.at(), arrival);
     } else if (record instanceof Withdraw it) {
       add("withdraw", it.generation(), it.agent(), it.at(), records.withdraw(it));
+    } else if (record instanceof GuestNote it) {
+      add("withdraw", it.generation(), it.agent(), it.at(), records.guestNote(it));
     } else if (record instanceof Ended it) {
       add("ended", it.generation(), null, it.at(), records.ended(it));
     } else if (record instanceof Timeout it) {

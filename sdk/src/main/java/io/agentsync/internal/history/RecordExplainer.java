@@ -23,6 +23,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Ended;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
 import io.agentsync.internal.syncpoint.SyncRecord.Force;
+import io.agentsync.internal.syncpoint.SyncRecord.GuestNote;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
@@ -271,6 +272,16 @@ record RecordExplainer(SyncPoint point, Scope scope) {
         generation(record.generation(), record.nonce()),
         Text.of("aborted the ", point.kind().generation(), why(record.reason())),
         "one of the arrivals that it refers to had been withdrawn");
+  }
+
+  Explanation guestNote(GuestNote record) {
+    point.accept(record);
+    return effect(
+        switch (record.intent()) {
+          case APPLIES -> "applied to become a guest";
+          case RETRACTS -> "retracted its application";
+          case LEAVES -> "asked to leave after this phase";
+        });
   }
 
   Explanation dismiss(Dismiss record) {

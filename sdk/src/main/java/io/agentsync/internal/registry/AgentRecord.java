@@ -122,6 +122,7 @@ public sealed interface AgentRecord {
    * @param expected how long the action should take, if the agent has said so
    * @param processEnded whether the writer has proof that the agent's process has ended
    * @param stopped whether the error is only the exit code of a command that was told to stop
+   * @param application present if the action is to wait for admission to a team (SP-27)
    */
   record StatusChange(
       String op,
@@ -134,7 +135,8 @@ public sealed interface AgentRecord {
       Optional<Duration> expected,
       boolean processEnded,
       ErrorDetail detail,
-      boolean stopped)
+      boolean stopped,
+      Optional<Application> application)
       implements Dated {
     public StatusChange(
         String op,
@@ -157,7 +159,8 @@ public sealed interface AgentRecord {
           expected,
           processEnded,
           ErrorDetail.NONE,
-          false);
+          false,
+          Optional.empty());
     }
 
     /** Creates a record that says nothing about the agent's process. */
@@ -202,7 +205,24 @@ public sealed interface AgentRecord {
           expected,
           processEnded,
           other,
-          stopped);
+          stopped,
+          application);
+    }
+
+    StatusChange applying(Optional<Application> to) {
+      return new StatusChange(
+          op,
+          registration,
+          status,
+          action,
+          needs,
+          proposal,
+          at,
+          expected,
+          processEnded,
+          detail,
+          stopped,
+          to);
     }
 
     StatusChange withStopped(boolean value) {
@@ -217,7 +237,8 @@ public sealed interface AgentRecord {
           expected,
           processEnded,
           detail,
-          value);
+          value,
+          application);
     }
   }
 

@@ -11,6 +11,7 @@ import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Proposal;
 import io.agentsync.model.report.FailureOrigin;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -78,6 +79,11 @@ public record Registration(
   /** Returns the progress that the agent has reported. The registration itself counts too. */
   public ReportedProgress reported() {
     return progress.orElseGet(() -> ReportedProgress.since(since));
+  }
+
+  /** Returns whether the agent says that it is waiting to be a guest at these phases (SP-27). */
+  public boolean appliesTo(List<String> phases) {
+    return reported().application().filter(it -> it.phases().equals(phases)).isPresent();
   }
 
   /** Returns the run that the agent was registered for. */

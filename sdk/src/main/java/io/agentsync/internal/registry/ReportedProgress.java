@@ -15,20 +15,22 @@ import java.util.Optional;
  * @param expected how long it said that this action should take
  * @param steps how many times it has reported progress
  * @param longestStep the longest time between two of those reports
+ * @param application present if that action is to wait for admission to a team (SP-27)
  */
 public record ReportedProgress(
     Moment lastReport,
     Moment lastAction,
     Optional<Duration> expected,
     long steps,
-    Duration longestStep) {
+    Duration longestStep,
+    Optional<Application> application) {
 
   /** Keeps a wrong clock from producing a duration that overflows in later arithmetic. */
   private static final Duration LONGEST_STEP = Duration.ofDays(3650);
 
   /** Returns the progress of an agent that has reported nothing since the given time. */
   static ReportedProgress since(Moment time) {
-    return new ReportedProgress(time, time, Optional.empty(), 0, Duration.ZERO);
+    return new ReportedProgress(time, time, Optional.empty(), 0, Duration.ZERO, Optional.empty());
   }
 
   /** Returns the progress after another report. A new status ends the expectation of a step. */
@@ -41,7 +43,8 @@ public record ReportedProgress(
         change.action().isPresent() ? now : lastAction,
         change.expected(),
         steps + 1,
-        step.compareTo(longestStep) > 0 ? step : longestStep);
+        step.compareTo(longestStep) > 0 ? step : longestStep,
+        change.application());
   }
 
   public Instant at() {

@@ -75,6 +75,14 @@ public record UpdateAgent(
                 expected));
   }
 
+  /** Reports an action that begins or ends an application to a team (SP-27). */
+  public static UpdateAgent applying(String action, Optional<Application> application) {
+    return of(
+        (op, current, at) ->
+            change(op, current, AgentStatus.ACTIVE, Optional.of(action), current.proposal(), at)
+                .applying(application));
+  }
+
   /** Sets the status ERROR, with the error as the action. */
   public static UpdateAgent failed(String error, ErrorDetail detail) {
     return of(

@@ -178,9 +178,9 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
     }
   }
 
-  /** Notes that the agent is a member of the team that begins with a phase. */
-  public void joinsTeam(String firstPhase) {
-    teams.add(firstPhase);
+  /** Returns the first phase of each team that the agent is in. Its members change this set. */
+  public Set<String> teams() {
+    return teams;
   }
 
   /** Notes that the agent is being stopped, which its deregistration will say. */

@@ -407,7 +407,7 @@ public final class StoreSession {
             owner.isTool()
                 ? Caller.SCRIPT
                 : agents.activity().caller(AgentJournals.at(worker.point(), agent)));
-    return new SyncFuture(calls, worker, owner, request, told, options, caller);
+    return new SyncFuture(calls, worker, owner, request, phase, told, options, caller);
   }
 
   private JoinRequest request(

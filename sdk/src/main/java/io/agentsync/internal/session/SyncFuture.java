@@ -9,6 +9,8 @@ import io.agentsync.internal.session.worker.SyncPointWorker;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
 import io.agentsync.internal.syncpoint.JoinRequest;
+import io.agentsync.internal.syncpoint.PhaseCall;
+import io.agentsync.internal.syncpoint.PhaseState;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.WithdrawalReason;
 import io.agentsync.internal.thread.Threads;
@@ -52,6 +54,8 @@ public final class SyncFuture extends CallFuture<SyncResult>
   private final CallContext context;
   private final StoreHandle owner;
   private final JoinRequest request;
+  private final Optional<PhaseCall> phase;
+  private volatile @Nullable PhaseState afterRound;
   private final String agent;
   private final JournalName registered;
   private final DeliveredOutcomes.Told told;
@@ -82,6 +86,7 @@ public final class SyncFuture extends CallFuture<SyncResult>
       SyncPointWorker worker,
       StoreHandle owner,
       JoinRequest request,
+      Optional<PhaseCall> phase,
       DeliveredOutcomes.Told told,
       SyncOptions options,
       @Nullable Thread caller) {
@@ -89,6 +94,7 @@ public final class SyncFuture extends CallFuture<SyncResult>
     this.worker = worker;
     this.owner = owner;
     this.request = request;
+    this.phase = phase;
     this.agent = request.agent();
     this.registered = AgentJournals.at(worker.point(), agent);
     this.told = told;
@@ -253,6 +259,24 @@ public final class SyncFuture extends CallFuture<SyncResult>
   public void decided(SyncResult result, SyncPoint point) {
     told.forgetIfRestarted(point);
     nonce = point.oldOutcomes().whole(result.generation()).map(Generation::nonce).orElse(null);
+    if (phase.isPresent() && phase.get().round() == point.completed()) {
+      afterRound = point.phaseState();
+    }
+  }
+
+  @Override
+  public Optional<PhaseCall> phase() {
+    return phase;
+  }
+
+  /** Returns what a member's round has left behind, unless a later round has replaced that. */
+  public Optional<PhaseState> afterRound() {
+    return Optional.ofNullable(afterRound);
+  }
+
+  @Override
+  public void failOnceWithdrawn(AgentSyncException failure) {
+    instead = Outcome.failure(failure);
   }
 
   @Override

@@ -84,7 +84,8 @@ public final class Barrier extends Generation {
     if (notCounted.containsKey(record.op()) || (!fits && claims.holds(record.op()))) {
       return;
     }
-    if (view == null) {
+    // A member that would have joined this generation has only lost the race to open it (SP-27).
+    if (view == null || (!fits && record.membership().canDoWithout(spec, view))) {
       notCounted.put(record.op(), ArrivalFate.IGNORED);
     } else if (!fits) {
       notCounted.put(record.op(), ArrivalFate.MISMATCHED);

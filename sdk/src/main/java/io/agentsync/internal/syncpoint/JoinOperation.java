@@ -156,7 +156,9 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
               request.expected(),
               request.listsItself(),
               now);
-      return generation.mismatches().stream().anyMatch(mismatch::sameAs)
+      // A guest has no list that could be wrong.
+      return request.membership().isOfGuest()
+              || generation.mismatches().stream().anyMatch(mismatch::sameAs)
           ? new Step.Done<>(result)
           : new Step.Append<>(mismatch, new TurnedAway(request, result));
     }

@@ -67,7 +67,10 @@ public record JoinRequest(
 
   /** Returns whether a generation with that spec suits the caller. */
   boolean fits(Spec spec) {
-    return spec.required().contains(agent) && (view.isEmpty() || spec.implies(view.get()));
+    return spec.required().contains(agent)
+        && (view.isEmpty()
+            || spec.implies(view.get())
+            || membership.canDoWithout(spec, view.get()));
   }
 
   /** Returns the number for the record: a caller that accepts any spec accepts any number. */

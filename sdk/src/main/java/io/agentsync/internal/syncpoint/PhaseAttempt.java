@@ -3,6 +3,8 @@ package io.agentsync.internal.syncpoint;
 import io.agentsync.internal.syncpoint.PhaseState.Excused;
 import io.agentsync.internal.syncpoint.PhaseState.FailedAttempts;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.SyncRecord.GuestNote;
+import io.agentsync.internal.syncpoint.SyncRecord.GuestNote.Intent;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOutcome;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link Barrier}, seen as one attempt to complete a round of a phase (SP-23). Members retry
@@ -46,7 +49,11 @@ public final class PhaseAttempt {
 
   private final Barrier barrier;
   private final long round;
+  private final PhaseGuests guests;
   private PhaseState before;
+
+  /** The state after the end, once an application has followed that end. */
+  private @Nullable PhaseState amended;
 
   /** Whether the previous generation has timed out or lost an agent, as far as that is known. */
   private final boolean followsFailure;
@@ -71,6 +78,7 @@ public final class PhaseAttempt {
       Map<String, Arrive> finishedBefore) {
     this.barrier = barrier;
     this.round = round;
+    this.guests = new PhaseGuests(barrier);
     this.before = before;
     this.followsFailure = followsFailure;
     this.formerMembers = formerMembers;
@@ -111,10 +119,60 @@ public final class PhaseAttempt {
     if (said.isPresent()) {
       before = before.withPhases(said.phases());
     }
+    guests.note(arrival);
     Set<String> list = said.team().isEmpty() ? view.required() : said.team();
     if (list.size() < barrier.spec().required().size()) {
       shorterLists.put(arrival.op(), list);
     }
+  }
+
+  /** Applies a note of an applicant or a guest, while this is the newest attempt (SP-27). */
+  void note(GuestNote note) {
+    String agent = note.agent();
+    if (note.intent() == Intent.APPLIES && takesApplication(agent, note.round())) {
+      amend(state().guestList().withApplicant(agent));
+    } else if (note.intent() == Intent.RETRACTS && isPhase()) {
+      amend(state().guestList().withoutApplicant(agent));
+    } else if (note.intent() == Intent.LEAVES && isStayingAfterArrival(agent, note.round())) {
+      guests.noteLeaving(agent, true);
+    }
+  }
+
+  private void amend(GuestList guestList) {
+    if (barrier.open()) {
+      before = before.with(guestList);
+    } else {
+      amended = state().with(guestList);
+    }
+  }
+
+  /**
+   * Returns false if the agent has been admitted since it decided to apply. Its application would
+   * otherwise bring it back after it has left.
+   *
+   * @param seen the round that the agent has seen this phase to be in
+   */
+  boolean takesApplication(String agent, long seen) {
+    long completed = barrier.completed() ? round : round - 1;
+    return isPhase() && (seen > completed || !state().guestList().guests().contains(agent));
+  }
+
+  /** Returns whether a guest is waiting here in a round, and has not said that it is leaving. */
+  boolean isStayingAfterArrival(String agent, long inRound) {
+    return barrier.open()
+        && inRound == round
+        && barrier.claims.agents().contains(agent)
+        && !guests.isLeaving(agent);
+  }
+
+  /** Returns the required agents that are guests, sorted. */
+  public Set<String> guests() {
+    return guests.all();
+  }
+
+  /** Returns the other required agents, sorted. */
+  public Set<String> named() {
+    return guests.named();
   }
 
   boolean isPhase() {
@@ -221,13 +279,13 @@ public final class PhaseAttempt {
   }
 
   /**
-   * Returns the required agents that a shorter list omits, once every agent on that list has
-   * arrived with it. Until then, the set is empty.
+   * Returns the named members that a shorter list omits, once every agent on that list has arrived
+   * with it. Until then, the set is empty.
    */
   public Set<String> omitted() {
     for (Set<String> list : shorterLists.values()) {
       if (list.stream().allMatch(agent -> list.equals(shorterListOf(agent)))) {
-        Set<String> others = new TreeSet<>(barrier.spec().required());
+        Set<String> others = new TreeSet<>(named());
         others.removeAll(list);
         return others;
       }
@@ -237,7 +295,7 @@ public final class PhaseAttempt {
 
   /** Returns the former members in whose place this attempt requires other agents. */
   public Set<String> replaced() {
-    Set<String> required = barrier.spec().required();
+    Set<String> required = named();
     if (!Team.replacesSome(required, formerMembers)) {
       return Set.of();
     }
@@ -254,9 +312,9 @@ public final class PhaseAttempt {
   private Set<String> members() {
     Set<String> omitted = barrier.completed() ? omitted() : Set.of();
     if (omitted.isEmpty()) {
-      return barrier.spec().required();
+      return named();
     }
-    Set<String> members = new TreeSet<>(barrier.spec().required());
+    Set<String> members = new TreeSet<>(named());
     members.removeIf(it -> omitted.contains(it) && !barrier.arrived().contains(it));
     return members;
   }
@@ -268,22 +326,29 @@ public final class PhaseAttempt {
   }
 
   private Optional<Takeover> takeover() {
-    return !before.members().isEmpty()
-            && Collections.disjoint(before.members(), barrier.spec().required())
+    return !before.members().isEmpty() && Collections.disjoint(before.members(), named())
         ? Optional.of(new Takeover(before.members(), round))
         : before.takeover();
   }
 
   /** Returns the state after all generations that have ended, which may include this one. */
-  PhaseState state() {
+  public PhaseState state() {
     End end = barrier.end;
     if (end == null) {
       return before;
     }
+    if (amended != null) {
+      return amended;
+    }
     if (barrier.completed()) {
       return isPhase()
           ? new PhaseState(
-              before.phases(), members(), Optional.of(end.at()), takeover(), Optional.empty())
+              before.phases(),
+              members(),
+              Optional.of(end.at()),
+              takeover(),
+              Optional.empty(),
+              guests.after(before.guestList()))
           : PhaseState.NONE;
     }
 
@@ -296,7 +361,8 @@ public final class PhaseAttempt {
         takeover(),
         Optional.of(
             new FailedAttempts(
-                firstAttempt(), waitingSince(), end.due(), timedOut, lastingExcuses())));
+                firstAttempt(), waitingSince(), end.due(), timedOut, lastingExcuses())),
+        before.guestList());
   }
 
   /** After an abort or a withdrawal, every member does the phase again, so no excuse lasts. */
@@ -322,7 +388,9 @@ public final class PhaseAttempt {
         isOver() ? Optional.empty() : Optional.of(waitingSince().wall()),
         isOver() ? Set.of() : barrier.missing(),
         completed ? leftOut() : Set.of(),
-        takeover());
+        takeover(),
+        completed ? Set.of() : guests(),
+        state().guestList().guests());
   }
 
   /** Returns what a journal without generations says about the team. */
@@ -338,6 +406,8 @@ public final class PhaseAttempt {
         Optional.empty(),
         Set.of(),
         Set.of(),
-        state.takeover());
+        state.takeover(),
+        Set.of(),
+        state.guestList().guests());
   }
 }

@@ -24,7 +24,8 @@ public record PhaseCount(
     Optional<Arrive> finished,
     Optional<SyncResult> lastResult,
     long newestEnded,
-    Optional<OpenAttempt> open) {
+    Optional<OpenAttempt> open,
+    GuestList guestList) {
 
   /** Returns how many rounds have completed. */
   public long completed() {
@@ -49,7 +50,8 @@ public record PhaseCount(
               newest.flatMap(it -> it.finishedWork(agent)),
               point.oldOutcomes().lastResult(phase),
               point.oldOutcomes().newestEnded(),
-              point.open().map(OpenAttempt::of)));
+              point.open().map(OpenAttempt::of),
+              point.phaseState().guestList()));
     }
   }
 
@@ -59,15 +61,26 @@ public record PhaseCount(
    * @param arrivals the arrivals that counted when it was read
    */
   public record OpenAttempt(
-      long number, String nonce, Set<String> required, Instant openedAt, List<Arrive> arrivals) {
+      long number,
+      String nonce,
+      Set<String> required,
+      Set<String> guests,
+      Instant openedAt,
+      List<Arrive> arrivals) {
 
     static OpenAttempt of(Generation open) {
       return new OpenAttempt(
           open.number(),
           open.nonce(),
           open.spec().required(),
+          open.asPhase().map(PhaseAttempt::guests).orElse(Set.of()),
           open.openedAt().wall(),
           List.copyOf(open.claims()));
+    }
+
+    /** Returns the arrivals of the named members. */
+    public List<Arrive> namedArrivals() {
+      return arrivals.stream().filter(it -> !guests.contains(it.agent())).toList();
     }
 
     /** Returns the operation that aborts this generation, and no other. */

@@ -13,7 +13,7 @@ import java.util.Set;
  * carries it across rotations and cleanups. It decides no outcome.
  *
  * @param phases the team's phases, in order; empty if no arrival has named them
- * @param members the agents of the last generation, apart from any that it has removed
+ * @param members the named members of the last generation, apart from any that it has removed
  * @param completedAt when the last round completed
  * @param failed the attempts since then, if there are any
  */
@@ -22,10 +22,17 @@ public record PhaseState(
     Set<String> members,
     Optional<Moment> completedAt,
     Optional<Takeover> takeover,
-    Optional<FailedAttempts> failed) {
+    Optional<FailedAttempts> failed,
+    GuestList guestList) {
 
   public static final PhaseState NONE =
-      new PhaseState(List.of(), Set.of(), Optional.empty(), Optional.empty(), Optional.empty());
+      new PhaseState(
+          List.of(),
+          Set.of(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          GuestList.NONE);
 
   /**
    * The generations that have failed to complete a round.
@@ -51,6 +58,10 @@ public record PhaseState(
   }
 
   PhaseState withPhases(List<String> named) {
-    return new PhaseState(named, members, completedAt, takeover, failed);
+    return new PhaseState(named, members, completedAt, takeover, failed, guestList);
+  }
+
+  PhaseState with(GuestList next) {
+    return new PhaseState(phases, members, completedAt, takeover, failed, next);
   }
 }

@@ -10,6 +10,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Ended;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
 import io.agentsync.internal.syncpoint.SyncRecord.Force;
+import io.agentsync.internal.syncpoint.SyncRecord.GuestNote;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
@@ -191,7 +192,7 @@ public final class SyncPoint implements JournalState<SyncRecord> {
     open(record.generation(), record.nonce()).ifPresent(open -> open.extend(record));
   }
 
-  // The next three change no outcome, so they also reach a generation that has ended.
+  // The next four change no outcome, so they also reach a generation that has ended.
 
   void mismatch(Mismatch record) {
     known(record.generation(), record.nonce()).ifPresent(known -> known.note(record));
@@ -199,6 +200,10 @@ public final class SyncPoint implements JournalState<SyncRecord> {
 
   void ended(Ended record) {
     known(record.generation(), record.nonce()).ifPresent(Generation::announce);
+  }
+
+  void guestNote(GuestNote record) {
+    newestAttempt().ifPresent(newest -> newest.note(record));
   }
 
   void dismiss(Dismiss record) {

@@ -40,6 +40,7 @@ public sealed interface SyncRecord
         SyncRecord.Arrive,
         SyncRecord.Mismatch,
         SyncRecord.Withdraw,
+        SyncRecord.GuestNote,
         SyncRecord.Excuse,
         SyncRecord.Extend,
         SyncRecord.Timeout,
@@ -198,6 +199,32 @@ public sealed interface SyncRecord
           at);
     }
 
+    /** Returns this arrival of a member with what is known only when it is appended (SP-27). */
+    public Arrive with(boolean leaves, Optional<Set<String>> admits) {
+      Membership more =
+          new Membership(
+              membership.phases(),
+              membership.team(),
+              membership.guests(),
+              membership.timeout(),
+              leaves,
+              admits);
+      return new Arrive(
+          op,
+          generation,
+          agent,
+          session,
+          view,
+          timeout,
+          atLeast,
+          status,
+          payload,
+          blocking,
+          more,
+          caller,
+          at);
+    }
+
     @Override
     public void applyTo(SyncPoint point) {
       point.arrive(this);
@@ -280,6 +307,32 @@ public sealed interface SyncRecord
     @Override
     public void applyTo(SyncPoint point) {
       point.withdraw(this);
+    }
+  }
+
+  /**
+   * Says at a phase that an agent wants to become a guest, or to stop being one (SP-27). It is
+   * stored as a {@link Withdraw} of no arrival, which has no effect in earlier versions.
+   *
+   * @param generation the newest generation that the writer has seen
+   * @param round the round that the writer has seen the phase to be in
+   */
+  record GuestNote(String op, long generation, String agent, Intent intent, long round, Moment at)
+      implements SyncRecord {
+
+    /** What the agent wants. */
+    public enum Intent {
+      /** To be admitted. */
+      APPLIES,
+      /** Not to be admitted after all. */
+      RETRACTS,
+      /** To leave after the phase at which it has already arrived. */
+      LEAVES
+    }
+
+    @Override
+    public void applyTo(SyncPoint point) {
+      point.guestNote(this);
     }
   }
 

@@ -11,7 +11,8 @@ import java.util.Set;
  * What the journal of one phase says about its {@link Team} (SP-23).
  *
  * @param phases all phases of the team, in order; empty if no arrival has named them
- * @param members the agents that its newest attempt requires, apart from any that have been removed
+ * @param members the named members that its newest attempt requires, apart from any that have been
+ *     removed
  * @param completed how many rounds it has completed
  * @param completion when the last of them completed
  * @param attempted whether an agent has arrived for the next round
@@ -19,6 +20,8 @@ import java.util.Set;
  * @param waitingSince when the wait for the next round began, unless that wait was aborted
  * @param missing the members that this wait still needs
  * @param leftOut the members without which its newest generation has completed
+ * @param guests the guests of its newest generation, unless that has completed
+ * @param nextGuests the guests that its last completion has fixed for the next phase (SP-27)
  */
 public record PhaseStatus(
     List<String> phases,
@@ -30,7 +33,9 @@ public record PhaseStatus(
     Optional<Instant> waitingSince,
     Set<String> missing,
     Set<String> leftOut,
-    Optional<Takeover> takeover) {
+    Optional<Takeover> takeover,
+    Set<String> guests,
+    Set<String> nextGuests) {
 
   /**
    * The last time that a team with no member in common took the phase over.

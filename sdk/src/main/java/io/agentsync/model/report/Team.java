@@ -20,7 +20,8 @@ import java.util.stream.IntStream;
  * report both use it, so they agree on where the team is.
  *
  * @param phases the IDs of its sync points, in order; they identify the team within its scope
- * @param members the agents of its latest attempt, sorted; empty if there has been none
+ * @param members the named members of its latest attempt, sorted; empty if there has been none
+ * @param guests the further members of its current phase, sorted (SP-27)
  * @param position the first phase that it has not completed
  * @param phaseStart when the phase before that completed, if the store still knows
  * @param waitingSince when the first member finished the current phase, across all attempts
@@ -35,6 +36,7 @@ public record Team(
     Scope scope,
     List<String> phases,
     Set<String> members,
+    Set<String> guests,
     PhasePosition position,
     Optional<Moment> phaseStart,
     Optional<Instant> waitingSince,
@@ -88,10 +90,16 @@ public record Team(
     Optional<PhaseStatus> previous =
         Optional.ofNullable(known.get(before(phases, position.index())));
     List<PhaseStatus> own = phases.stream().map(known::get).filter(Objects::nonNull).toList();
+    Set<String> guests =
+        previous
+            .map(PhaseStatus::nextGuests)
+            .orElse(current.map(PhaseStatus::guests).orElse(Set.of()));
     return new Team(
         scope,
         phases,
-        Names.sorted(members),
+        // A member that is too old for guests opens a generation without saying who they are.
+        Names.sorted(members.stream().filter(it -> !guests.contains(it)).toList()),
+        guests,
         position,
         previous.flatMap(PhaseStatus::completion),
         current.flatMap(PhaseStatus::waitingSince),
@@ -188,6 +196,7 @@ public record Team(
         scope,
         phases,
         members,
+        guests,
         position,
         phaseStart,
         waitingSince,

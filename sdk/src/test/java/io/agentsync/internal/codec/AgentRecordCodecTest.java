@@ -14,6 +14,7 @@ import io.agentsync.internal.registry.AgentRecord.Register;
 import io.agentsync.internal.registry.AgentRecord.Removed;
 import io.agentsync.internal.registry.AgentRecord.StatusChange;
 import io.agentsync.internal.registry.AgentStop;
+import io.agentsync.internal.registry.Application;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.Registration.Need;
@@ -38,6 +39,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Conversion of agents' records to JSON and back (J-4, J-5). */
 class AgentRecordCodecTest {
 
+  private static final Optional<Application> APPLICATION =
+      Optional.of(new Application(List.of("b", "a"), Duration.ofMinutes(1)));
   private static final Moment AT =
       new Moment(
           Instant.parse("2025-01-01T08:00:00.123Z"),
@@ -69,7 +72,7 @@ class AgentRecordCodecTest {
             AT,
             Optional.of(
                 new ReportedProgress(
-                    AT, AT, Optional.of(Duration.ofMinutes(2)), 7, Duration.ZERO)));
+                    AT, AT, Optional.of(Duration.ofMinutes(2)), 7, Duration.ZERO, APPLICATION)));
     return Stream.of(
         Head.FIRST,
         new Head(2, 3, Optional.of(standing), Optional.of(AT)),
@@ -106,7 +109,8 @@ class AgentRecordCodecTest {
             Optional.empty(),
             false,
             ErrorDetail.NONE,
-            true),
+            true,
+            APPLICATION),
         new Deregister(
             "d", "r", AT, Optional.empty(), Optional.of(new AgentStop(List.of(), false))),
         new Deregister(

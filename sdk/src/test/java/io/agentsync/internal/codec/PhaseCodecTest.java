@@ -5,18 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.ExpectedSpec;
+import io.agentsync.internal.syncpoint.GuestList;
 import io.agentsync.internal.syncpoint.Membership;
 import io.agentsync.internal.syncpoint.PhaseState;
 import io.agentsync.internal.syncpoint.PhaseState.Excused;
 import io.agentsync.internal.syncpoint.PhaseState.FailedAttempts;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.SyncRecord.GuestNote;
+import io.agentsync.internal.syncpoint.SyncRecord.GuestNote.Intent;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
+import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.Moment;
 import io.agentsync.model.report.PhaseStatus.Takeover;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -29,6 +35,9 @@ class PhaseCodecTest {
   private static final Instant NOON = Instant.parse("2026-01-31T12:00:00Z");
   private static final Moment AT = new Moment(NOON, Optional.empty(), 0);
   private static final List<String> PHASES = List.of("review", "draft");
+
+  private static final Optional<Duration> MINUTE = Optional.of(Duration.ofMinutes(1));
+  private static final GuestNote NOTE = new GuestNote("o", 3, "g", Intent.APPLIES, 2, AT);
 
   static final Head HEAD =
       new Head(
@@ -46,7 +55,8 @@ class PhaseCodecTest {
               Optional.of(new Takeover(Set.of("x"), 7)),
               Optional.of(
                   new FailedAttempts(
-                      8, AT, NOON, true, List.of(new Excused("b", "ops", Optional.of("slow")))))));
+                      8, AT, NOON, true, List.of(new Excused("b", "ops", Optional.of("slow"))))),
+              new GuestList(Set.of("g"), Set.of("f"), MINUTE, Map.of("h", 2), Set.of("a"))));
 
   static final Arrive ARRIVAL =
       new Arrive(
@@ -60,7 +70,7 @@ class PhaseCodecTest {
           ArrivalStatus.OK,
           Optional.empty(),
           false,
-          new Membership(PHASES, Set.of("a")),
+          new Membership(PHASES, Set.of("a"), Set.of("g"), MINUTE, true, Optional.of(Set.of())),
           new Caller(Caller.Kind.BACKGROUND_THREAD, 7),
           AT);
 
@@ -80,6 +90,17 @@ class PhaseCodecTest {
 
     assertThat(((Arrive) SyncRecordCodec.decode(line.getBytes(UTF_8))).caller())
         .isEqualTo(Caller.UNKNOWN);
+  }
+
+  @Test
+  void sp27_aNoteOfAGuestIsReadBack() throws Exception {
+    assertThat(SyncRecordCodec.decode(SyncRecordCodec.encode(NOTE))).isEqualTo(NOTE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"7", "null", "{}", "{\"intent\":\"SINGS\"}"})
+  void sp27_aNoteThatIsNotUnderstoodWithdrawsNoArrival(String value) throws Exception {
+    assertThat(with(NOTE, "guest", value)).isEqualTo(new Withdraw("o", 3, "o", "o", "g", AT));
   }
 
   @Test

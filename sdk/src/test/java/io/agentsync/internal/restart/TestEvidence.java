@@ -145,7 +145,8 @@ public final class TestEvidence implements RestartFacts {
                 Optional.empty(),
                 false,
                 ErrorDetail.NONE,
-                stopped));
+                stopped,
+                Optional.empty()));
   }
 
   private String current(String agent) {

@@ -3,6 +3,7 @@ package io.agentsync.internal.session.agents;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.AgentStop;
+import io.agentsync.internal.registry.Application;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.UpdateAgent;
@@ -144,6 +145,12 @@ public final class LeasedAgents {
       JournalName agent, AgentStatus status, String action, Optional<Duration> expected) {
     report(List.of(agent), Kind.REPORT, UpdateAgent.status(status, Optional.of(action), expected));
     activity.beginStep(agent, expected.isPresent());
+  }
+
+  /** Reports the beginning or the end of an application, if this session holds the agent. */
+  public void applyIfHeld(JournalName agent, String action, Optional<Application> application) {
+    report(List.of(agent), Kind.REPORT, UpdateAgent.applying(action, application));
+    activity.beginStep(agent, false);
   }
 
   /** Gives a status to many agents that this session holds, and that have not begun to work. */

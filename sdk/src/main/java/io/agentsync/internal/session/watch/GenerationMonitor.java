@@ -16,6 +16,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.LeadOperation;
 import io.agentsync.internal.syncpoint.PhaseAttempt;
+import io.agentsync.internal.syncpoint.PhaseState;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
@@ -30,6 +31,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +57,7 @@ public final class GenerationMonitor {
   private final @Nullable ForeignDeadlines foreign;
   private final LostAgentMonitor losses;
   private final TeamMonitor team;
+  private final GuestMonitor guests;
   private final Overtime overtime;
   private final SessionContext context;
   private final RetryMonitor retries = new RetryMonitor();
@@ -77,7 +80,8 @@ public final class GenerationMonitor {
     this.foreign =
         inquiries == null ? null : new ForeignDeadlines(context, inquiries, deadlines, spareNanos);
     this.losses = new LostAgentMonitor(lives, context.ticker(), name, spareNanos);
-    this.team = new TeamMonitor(context, name);
+    this.guests = new GuestMonitor(context, name);
+    this.team = new TeamMonitor(context, name, guests);
     this.overtime = new Overtime(context.store(), name);
     this.context = context;
     this.earlierBoots = new EarlierBoots(context.store());
@@ -102,6 +106,15 @@ public final class GenerationMonitor {
     }
   }
 
+  /** Returns the applicants that a member acknowledges; empty if nobody has applied (SP-27). */
+  public Optional<Set<String>> runningApplicants(SyncPoint point) {
+    PhaseState state = point.phaseState();
+    Set<String> applicants = state.guestList().applicants().keySet();
+    return applicants.isEmpty()
+        ? Optional.empty()
+        : Optional.of(guests.running(applicants, state.phases()));
+  }
+
   /** Returns the record that ends the generation and, in a gather, those about single workers. */
   public List<SyncRecord> dueRecords(
       SyncPoint point, Generation open, LocalOperations operations, Moment now) {
@@ -121,7 +134,7 @@ public final class GenerationMonitor {
     }
     PhaseAttempt phase = open.asPhase().orElse(null);
     List<SyncRecord> excuses =
-        phase == null || overdue != null ? List.of() : team.excuses(open, phase, now);
+        phase == null || overdue != null ? List.of() : team.excuses(open, phase, operations, now);
     if (!excuses.isEmpty()) {
       return excuses;
     }

@@ -2,7 +2,10 @@ package io.agentsync.internal.session.watch;
 
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.LeadOperation;
+import io.agentsync.internal.syncpoint.PhaseCall;
+import io.agentsync.model.AgentSyncException;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What a {@link GenerationMonitor} asks about this process's operations at its sync point. */
@@ -19,6 +22,12 @@ public interface LocalOperations {
 
   /** Returns whether an agent is waiting for a generation other than as the member of a team. */
   boolean anyPlainCallWaits(long generation);
+
+  /** Returns the calls of the members that are waiting for a generation. */
+  List<PhaseCall> membersWaitingFor(long generation);
+
+  /** Withdraws the guests that are waiting for a generation, and fails their calls. */
+  void endGuests(long generation, AgentSyncException failure);
 
   /** Returns whether a deadlock ends the wait of one of the operations. */
   boolean failFast(long generation);

@@ -224,10 +224,13 @@ final class LostAgentMonitor {
       Generation open, Duration grace, boolean failFast, OperationIds ids, Moment now) {
     follow(open);
     try {
-      Set<String> next = nextOf(open.missing());
+      Set<String> missing = new TreeSet<>(open.missing());
+      // A guest that is gone is excused instead (SP-27).
+      open.asPhase().ifPresent(it -> missing.removeAll(it.guests()));
+      Set<String> next = nextOf(missing);
       suspects.removeAll(next);
       suspects.addAll(gone(open, next, grace, failFast, now).keySet());
-      suspects.retainAll(open.missing());
+      suspects.retainAll(missing);
       // Suspects of an earlier check may have come back since.
       Map<String, Loss> gone =
           open.hopelessWithout(suspects)

@@ -19,8 +19,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Excuses the agents that a phase need not wait for (SP-23, SP-25): those that an operator has
- * excused in an earlier attempt, and those that the rest of the team has left off its list.
+ * Excuses the agents that a phase need not wait for (SP-23, SP-25, SP-27): those that were excused
+ * in an earlier attempt, those that the rest of the team has left off its list, and guests that are
+ * gone.
  *
  * <p>This class is not thread-safe.
  */
@@ -30,22 +31,30 @@ final class TeamMonitor {
 
   private final SessionContext context;
   private final JournalName name;
+  private final GuestMonitor guests;
 
   /** A generation, and a second in which the registry was read for it. */
   private record Check(String nonce, long tick) {}
 
   private Check lastCheck = new Check("", 0);
 
-  TeamMonitor(SessionContext context, JournalName name) {
+  TeamMonitor(SessionContext context, JournalName name, GuestMonitor guests) {
+    this.guests = guests;
     this.context = context;
     this.name = name;
   }
 
-  List<SyncRecord> excuses(Generation open, PhaseAttempt attempt, Moment now) {
+  List<SyncRecord> excuses(
+      Generation open, PhaseAttempt attempt, LocalOperations local, Moment now) {
     List<Excused> due = new ArrayList<>(attempt.excusesToRepeat());
     Set<String> omitted = attempt.omitted();
     if (due.isEmpty() && !omitted.isEmpty() && isTimeToCheck(open, now) && areGone(omitted)) {
-      open.missing().forEach(agent -> due.add(new Excused(agent, End.BY_LIBRARY, REMOVED)));
+      open.missing().stream()
+          .filter(omitted::contains)
+          .forEach(agent -> due.add(new Excused(agent, End.BY_LIBRARY, REMOVED)));
+    }
+    if (due.isEmpty()) {
+      due.addAll(guests.check(open, attempt, local, now));
     }
     return due.stream()
         .<SyncRecord>map(

@@ -2,11 +2,16 @@ package io.agentsync.internal.session.worker;
 
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.session.watch.GenerationMonitor;
+import io.agentsync.internal.syncpoint.PhaseCall;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.StoreUnreachableException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** Appends the records of a worker's operations, and tells them if that fails (J-6). */
 final class BatchAppender {
@@ -27,6 +32,7 @@ final class BatchAppender {
         break;
       }
     }
+    addNewsOfGuests(batch);
     try {
       journal.appendAndRead(batch.records());
     } catch (StoreUnreachableException e) {
@@ -39,6 +45,25 @@ final class BatchAppender {
         // Such as a full disk. A record may have been written anyway: if not, its operation fails.
         batch.writers().forEach(operation -> operation.appendFailed(e));
         journal.readOn();
+      }
+    }
+  }
+
+  /**
+   * Lets the arrivals of members acknowledge the applicants, and say who is leaving (SP-27). A
+   * guest that decides to leave after this finds its arrival in the journal, and adds a note.
+   */
+  private void addNewsOfGuests(RecordBatch batch) {
+    List<SyncRecord> records = batch.records();
+    Optional<Set<String>> admits = Optional.empty();
+    for (int i = 0; i < records.size(); i++) {
+      PhaseCall call = batch.writers().get(i).phase().orElse(null);
+      if (call != null && records.get(i) instanceof Arrive arrival) {
+        admits = admits.or(() -> monitor.runningApplicants(journal.state()));
+        boolean leaves = call.leaving().getAsBoolean();
+        if (leaves || admits.isPresent()) {
+          records.set(i, arrival.with(leaves, admits));
+        }
       }
     }
   }

@@ -16,6 +16,7 @@ import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.internal.syncpoint.LeadOperation;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.Operation.Step;
+import io.agentsync.internal.syncpoint.PhaseCall;
 import io.agentsync.internal.syncpoint.RefusedArrival;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.Success;
@@ -277,6 +278,21 @@ final class OperationRunner implements LocalOperations {
             it ->
                 it.operation() instanceof JoinOperation join
                     && !join.request().membership().isPresent());
+  }
+
+  @Override
+  public List<PhaseCall> membersWaitingFor(long generation) {
+    return waitingFor(generation).stream().flatMap(it -> it.phase().stream()).toList();
+  }
+
+  @Override
+  public void endGuests(long generation, AgentSyncException failure) {
+    for (PendingOperation<?> call : List.copyOf(waitingFor(generation))) {
+      if (call.phase().filter(it -> it.membership().isOfGuest()).isPresent()) {
+        call.failOnceWithdrawn(failure);
+        giveUp(call);
+      }
+    }
   }
 
   @Override

@@ -15,6 +15,7 @@ import io.agentsync.internal.syncpoint.LeadOperation;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.Operation.WaitingOperation;
+import io.agentsync.internal.syncpoint.PhaseCall;
 import io.agentsync.internal.syncpoint.Success;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
@@ -49,6 +50,14 @@ public final class PendingOperation<T> implements Runnable {
      * block.
      */
     default void arrived(List<Success> results) {}
+
+    /** Returns the call of a team's member, if that is whose operation this is. */
+    default Optional<PhaseCall> phase() {
+      return Optional.empty();
+    }
+
+    /** Sets what the caller gets in place of the result {@code WITHDRAWN}. */
+    default void failOnceWithdrawn(AgentSyncException failure) {}
 
     /** Returns why an arrival is withdrawn. It is called during the worker's turn. */
     default Optional<WithdrawalReason> reasonToLeave(long generation) {
@@ -114,6 +123,14 @@ public final class PendingOperation<T> implements Runnable {
 
   void decided(T value, SyncPoint point) {
     sink.decided(value, point);
+  }
+
+  Optional<PhaseCall> phase() {
+    return sink.phase();
+  }
+
+  void failOnceWithdrawn(AgentSyncException reason) {
+    sink.failOnceWithdrawn(reason);
   }
 
   boolean mayReturn(T value) {

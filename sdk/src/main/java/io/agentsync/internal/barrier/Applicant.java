@@ -1,0 +1,206 @@
+package io.agentsync.internal.barrier;
+
+import io.agentsync.internal.barrier.TeamFinder.Found;
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.registry.Application;
+import io.agentsync.internal.session.context.Ticker;
+import io.agentsync.internal.synchronizer.ScopeContext;
+import io.agentsync.internal.syncpoint.GuestList;
+import io.agentsync.internal.syncpoint.GuestOperation;
+import io.agentsync.internal.syncpoint.PhaseCount;
+import io.agentsync.internal.syncpoint.SyncRecord.GuestNote.Intent;
+import io.agentsync.internal.thread.Threads;
+import io.agentsync.journal.JournalName;
+import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.report.Team;
+import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.LoggerNames;
+import io.agentsync.model.text.NameOrder;
+import io.agentsync.model.text.Phrases;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Waits until a team has admitted an agent as a guest (SP-27). The application is in the agent's
+ * registration, which shows the members that it is still wanted, and in the journal of the last
+ * phase. Both can be lost, so each poll repeats whichever is missing.
+ *
+ * <p>An instance serves one call, on one thread.
+ */
+final class Applicant {
+
+  private static final Logger LOG = LoggerFactory.getLogger(LoggerNames.PHASES);
+
+  /** Nobody notifies an applicant, and a fast team must not wait a second for its new guest. */
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
+
+  private final PhaseWaits waits;
+  private final TeamFinder finder;
+  private final ScopeContext context;
+  private final String agent;
+  private final List<String> phases;
+  private Duration pause = FIRST_PAUSE;
+  private boolean hasApplied;
+  private boolean wasRecorded;
+  private boolean toldOfTeam;
+  private boolean toldOfOldMembers;
+
+  Applicant(PhaseWaits waits, TeamFinder finder) {
+    this.waits = waits;
+    this.finder = finder;
+    this.context = waits.context;
+    this.agent = waits.agent();
+    this.phases = finder.phases();
+  }
+
+  /**
+   * Returns the team once the agent is one of its guests, which it may be already. If the admission
+   * was faster than an interrupt, it stands, and the interrupt flag is set.
+   */
+  Found awaitAdmission() throws InterruptedException {
+    try {
+      while (true) {
+        waits.requireOwnName();
+        Found found = waits.retrying(this::poll).orElse(null);
+        if (found != null) {
+          report("joined the phases %s as a guest");
+          return found;
+        }
+        Threads.pauseInterruptibly(pause);
+        pause = Collections.min(List.of(pause.multipliedBy(2), Ticker.TICK));
+      }
+    } catch (InterruptedException e) {
+      Found admitted = retract().orElseThrow(() -> e);
+      Thread.currentThread().interrupt();
+      return admitted;
+    } catch (AgentSyncException e) {
+      var unused = retract();
+      throw e;
+    }
+  }
+
+  private Optional<Found> poll() {
+    List<PhaseCount> counts = finder.counts();
+    counts.forEach(it -> requireSamePhases(it.status().phases()));
+    Team team = finder.teamOf(counts);
+    finder.requireNotCanceled(team.phase());
+    PhaseCount last = counts.get(counts.size() - 1);
+    // A round can lose guests but never gains any, so the last phase knows of every guest.
+    if (last.guestList().guests().contains(agent) || team.members().contains(agent)) {
+      Found found = finder.find();
+      if (found.team().guests().contains(agent)) {
+        return Optional.of(found);
+      }
+      requireNotNamed(found.team());
+    }
+    apply(last);
+    explainWait(team, last.guestList());
+    return Optional.empty();
+  }
+
+  private void requireSamePhases(List<String> ofTeam) {
+    if (!ofTeam.isEmpty() && !ofTeam.equals(phases)) {
+      throw new InvalidRequestException(
+          "Agent \"%s\" cannot be a guest with the phases %s, because the team's phases are %s. Give it that list, in the same order."
+              .formatted(agent, String.join(",", phases), String.join(",", ofTeam)));
+    }
+  }
+
+  private void requireNotNamed(Team team) {
+    if (team.members().contains(agent)) {
+      throw new InvalidRequestException(
+          "Agent \"%s\" is a named member of the team of %s, so it cannot be a guest. Start it with the team's list, or give the guest another name."
+              .formatted(agent, Phrases.some(team.members())));
+    }
+  }
+
+  private void apply(PhaseCount last) {
+    if (!hasApplied || finder.running(agent).filter(it -> !it.appliesTo(phases)).isPresent()) {
+      hasApplied = true;
+      report(
+          "waiting to join the phases %s as a guest",
+          Optional.of(new Application(phases, context.settings().timeout())));
+    }
+    if (!last.status().phases().isEmpty() && !last.guestList().applicants().containsKey(agent)) {
+      boolean isRecorded =
+          append(Intent.APPLIES, last.completed() + 1).applicants().containsKey(agent);
+      if (isRecorded && !wasRecorded) {
+        wasRecorded = true;
+        pause = FIRST_PAUSE;
+      }
+    }
+  }
+
+  /** Ends the application, and returns the team if it is too late for that. */
+  private Optional<Found> retract() {
+    if (!hasApplied) {
+      return Optional.empty();
+    }
+    try {
+      // Without the application in the registration, no further member acknowledges it.
+      report("stopped waiting to join the phases %s");
+      if (append(Intent.RETRACTS, 0).guests().contains(agent)) {
+        return Optional.of(finder.find()).filter(it -> it.team().guests().contains(agent));
+      }
+    } catch (AgentSyncException e) {
+      LOG.debug("Agent {} could not retract its application.", agent, e);
+    }
+    return Optional.empty();
+  }
+
+  private GuestList append(Intent intent, long round) {
+    JournalName last = context.point(phases.get(phases.size() - 1));
+    return context.session().run(last, new GuestOperation(agent, intent, round));
+  }
+
+  /** Replaces the action that shows the application, if there is one. */
+  private void report(String action) {
+    if (hasApplied) {
+      report(action, Optional.empty());
+    }
+  }
+
+  private void report(String action, Optional<Application> application) {
+    context
+        .session()
+        .agents()
+        .leased()
+        .applyIfHeld(
+            AgentJournals.of(context.scope(), agent),
+            FreeText.action(action.formatted(Phrases.some(phases))),
+            application);
+  }
+
+  private void explainWait(Team team, GuestList guestList) {
+    String place = context.scope().inLog(Phrases.some(phases));
+    // A team that is started together with its guests needs a moment.
+    if (!toldOfTeam
+        && pause.equals(Ticker.TICK)
+        && team.members().stream().allMatch(it -> finder.running(it).isEmpty())) {
+      toldOfTeam = true;
+      LOG.warn(
+          "Agent {} is waiting to join the phases {} as a guest, but {}. It will join once the team is running.",
+          agent,
+          place,
+          team.members().isEmpty()
+              ? "no team has arrived at any of them yet"
+              : "none of the members " + Phrases.some(team.members()) + " is running");
+    }
+    Set<String> old = guestList.tooOldFor(agent);
+    if (!toldOfOldMembers && !old.isEmpty()) {
+      toldOfOldMembers = true;
+      LOG.warn(
+          "Agent {} is waiting to join the phases {} as a guest, but {} not acknowledged it in {} rounds. A version of agent-sync without guests cannot, so upgrade every named member.",
+          agent,
+          place,
+          Phrases.list(NameOrder.sorted(old), "has", "have"),
+          GuestList.ENOUGH_ROUNDS);
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package io.agentsync.internal.syncpoint;
+
+import io.agentsync.internal.syncpoint.Operation.Step;
+import io.agentsync.internal.syncpoint.SyncRecord.GuestNote;
+import io.agentsync.internal.syncpoint.SyncRecord.GuestNote.Intent;
+import io.agentsync.model.Moment;
+
+/**
+ * Appends a {@link GuestNote} to the journal of a phase, unless the journal already shows what the
+ * note would say (SP-27). The result is the phase's guest list afterward.
+ *
+ * @param round the round that the caller has seen this phase to be in
+ */
+public record GuestOperation(String agent, Intent intent, long round)
+    implements Operation<GuestList> {
+
+  @Override
+  public Step<GuestList> next(SyncPoint point, Moment now, String freshOp) {
+    if (point.removed().isPresent()) {
+      // The note would be ignored here.
+      return new Step.Wait<>(this);
+    }
+    GuestList guestList = point.phaseState().guestList();
+    boolean hasApplied = guestList.applicants().containsKey(agent);
+    PhaseAttempt newest = point.newestAttempt().orElse(null);
+    boolean isDue =
+        switch (intent) {
+          case APPLIES -> newest != null && !hasApplied && newest.takesApplication(agent, round);
+          case RETRACTS -> newest != null && hasApplied;
+          case LEAVES -> newest != null && newest.isStayingAfterArrival(agent, round);
+        };
+    return isDue
+        ? new Step.Append<>(
+            new GuestNote(freshOp, point.nextNumber() - 1, agent, intent, round, now), this)
+        : new Step.Done<>(guestList);
+  }
+}
