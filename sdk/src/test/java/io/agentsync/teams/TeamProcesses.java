@@ -60,11 +60,11 @@ final class TeamProcesses implements AutoCloseable {
     private final AgentSynchronizer sync;
     private volatile boolean killed;
 
-    private Member(String name, Set<String> team) {
+    private Member(String name, Agent.Task<Phases, InterruptedException> join) {
       this.name = name;
       this.sync = processes.open(scope, this::refuseIfKilled);
       this.agent = sync.agent(name).join();
-      this.joined = inBackground(() -> agent.joinPhases(team, "a", "b"));
+      this.joined = inBackground(() -> join.call(agent));
     }
 
     private void refuseIfKilled(String call) {
@@ -112,7 +112,11 @@ final class TeamProcesses implements AutoCloseable {
 
   /** Starts a member, given its list of the team as in {@code ann,bob}. */
   Member start(String name, String team) {
-    return new Member(name, Set.of(team.split(",", -1)));
+    return new Member(name, it -> it.joinPhases(Set.of(team.split(",", -1)), "a", "b"));
+  }
+
+  Member startGuest(String name, String... phases) {
+    return new Member(name, it -> it.joinPhasesAsGuest(phases));
   }
 
   <T> Future<T> inBackground(Callable<T> call) {

@@ -49,7 +49,7 @@ public final class JobProcesses implements AutoCloseable {
   public final JournalStore store;
   public final StoreView view;
   private final Path directory;
-  private final Duration timeout;
+  private Duration timeout;
   private final List<AgentSynchronizer> opened = new ArrayList<>();
 
   public JobProcesses(Path directory) {
@@ -61,6 +61,11 @@ public final class JobProcesses implements AutoCloseable {
     this.directory = directory;
     this.store = Engines.open(directory.toString(), Durability.PROCESS);
     this.view = StoreView.of(store);
+  }
+
+  /** Sets the timeout of the processes that start from now on. */
+  public void useTimeout(Duration next) {
+    timeout = next;
   }
 
   public AgentSynchronizer in(String job) {
