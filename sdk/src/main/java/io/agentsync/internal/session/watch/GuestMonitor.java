@@ -21,7 +21,6 @@ import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentInfo;
-import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Durations;
 import io.agentsync.model.Moment;
@@ -224,9 +223,9 @@ final class GuestMonitor {
 
   private static boolean isNewStart(
       Registration before, Registration next, ArrivalProcesses processes) {
-    if (before.status() == AgentStatus.ERROR && before.detail().rootException().isPresent()) {
+    if (before.hasThrown()) {
       // A process that executes its failed agent again only updates the registration.
-      return next.status() != AgentStatus.ERROR;
+      return !next.hasThrown();
     }
     return !before.session().equals(next.session())
         && !before.session().map(processes::latest).equals(next.session().map(processes::latest));
