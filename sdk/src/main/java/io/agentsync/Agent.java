@@ -179,7 +179,7 @@ public final class Agent implements AutoCloseable {
    *     admission was faster, it stands, and the interrupt flag is set.
    */
   public Phases joinPhasesAsGuest(String... phases) throws InterruptedException {
-    return Phases.joinAsGuest(joined.phaseWaits(), phases);
+    return Phases.joinAsGuest(joined.phaseWaits(), this, phases);
   }
 
   /**

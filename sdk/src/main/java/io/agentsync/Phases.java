@@ -2,6 +2,7 @@ package io.agentsync;
 
 import io.agentsync.internal.barrier.Member;
 import io.agentsync.internal.barrier.PhaseWaits;
+import io.agentsync.internal.command.GuestListener;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.InvalidRequestException;
@@ -95,8 +96,10 @@ public final class Phases {
     return new Phases(Member.join(waits, team, validated(phases)));
   }
 
-  static Phases joinAsGuest(PhaseWaits waits, String... phases) throws InterruptedException {
-    return new Phases(Member.joinAsGuest(waits, validated(phases)));
+  static Phases joinAsGuest(PhaseWaits waits, Object agent, String... phases)
+      throws InterruptedException {
+    GuestListener listener = agent instanceof GuestListener own ? own : new GuestListener() {};
+    return new Phases(Member.joinAsGuest(waits, validated(phases), listener));
   }
 
   private static List<String> validated(String... phases) {

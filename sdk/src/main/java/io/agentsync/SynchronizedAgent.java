@@ -304,7 +304,7 @@ public abstract class SynchronizedAgent {
    *     admission was faster, it stands, and the interrupt flag is set.
    */
   public Phases joinPhasesAsGuest(String... phases) throws InterruptedException {
-    return Phases.joinAsGuest(phaseWaits(), phases);
+    return Phases.joinAsGuest(phaseWaits(), this, phases);
   }
 
   private PhaseWaits phaseWaits() {

@@ -1,5 +1,6 @@
 package io.agentsync.admin;
 
+import io.agentsync.internal.barrier.Member;
 import io.agentsync.internal.codec.RejectionText;
 import io.agentsync.internal.command.StoreIdentity;
 import io.agentsync.internal.delivery.Courier;
@@ -27,6 +28,7 @@ import io.agentsync.model.report.Desertion;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.MissedByScript;
 import io.agentsync.model.text.Scope;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -65,6 +67,11 @@ public final class LocalAgents {
    */
   public void actAsExec() {
     handle.actAsExec();
+  }
+
+  /** Throws what {@code joinPhasesAsGuest} would for a named member, or for the wrong phases. */
+  public void checkGuest(String agent, List<String> phases) {
+    Member.checkGuest(context, agent, phases);
   }
 
   /** Returns what tells this store from the others that processes on this machine may use. */

@@ -87,7 +87,7 @@ final class Applicant {
 
   private Optional<Found> poll() {
     List<PhaseCount> counts = finder.counts();
-    counts.forEach(it -> requireSamePhases(it.status().phases()));
+    counts.forEach(it -> requireSamePhases(finder, it.status().phases()));
     Team team = finder.teamOf(counts);
     finder.requireNotCanceled(team.phase());
     PhaseCount last = counts.get(counts.size() - 1);
@@ -97,22 +97,23 @@ final class Applicant {
       if (found.team().guests().contains(agent)) {
         return Optional.of(found);
       }
-      requireNotNamed(found.team());
+      requireNotNamed(agent, found.team());
     }
     apply(last);
     explainWait(team, last.guestList());
     return Optional.empty();
   }
 
-  private void requireSamePhases(List<String> ofTeam) {
+  static void requireSamePhases(TeamFinder finder, List<String> ofTeam) {
+    List<String> phases = finder.phases();
     if (!ofTeam.isEmpty() && !ofTeam.equals(phases)) {
       throw new InvalidRequestException(
           "Agent \"%s\" cannot be a guest with the phases %s, because the team's phases are %s. Give it that list, in the same order."
-              .formatted(agent, String.join(",", phases), String.join(",", ofTeam)));
+              .formatted(finder.agent(), String.join(",", phases), String.join(",", ofTeam)));
     }
   }
 
-  private void requireNotNamed(Team team) {
+  static void requireNotNamed(String agent, Team team) {
     if (team.members().contains(agent)) {
       throw new InvalidRequestException(
           "Agent \"%s\" is a named member of the team of %s, so it cannot be a guest. Start it with the team's list, or give the guest another name."

@@ -3,7 +3,9 @@ package io.agentsync.internal.barrier;
 import io.agentsync.internal.barrier.PhaseWaits.Passed;
 import io.agentsync.internal.barrier.TeamFinder.Found;
 import io.agentsync.internal.codec.SyncRecordCodec;
+import io.agentsync.internal.command.GuestListener;
 import io.agentsync.internal.session.context.Ticker;
+import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.syncpoint.GuestList;
 import io.agentsync.internal.syncpoint.GuestOperation;
 import io.agentsync.internal.syncpoint.Membership;
@@ -128,7 +130,7 @@ public final class Member {
   }
 
   /** Does the same as a guest, once the team has admitted the agent (SP-27). */
-  public static Member joinAsGuest(PhaseWaits waits, List<String> phases)
+  public static Member joinAsGuest(PhaseWaits waits, List<String> phases, GuestListener listener)
       throws InterruptedException {
     String other = waits.teamOtherThan(phases.get(0)).orElse(null);
     if (other != null) {
@@ -138,14 +140,26 @@ public final class Member {
     }
     TeamFinder finder = new TeamFinder(waits.context, waits.agent(), phases, Set.of());
     while (true) {
+      listener.applying();
       Found found = new Applicant(waits, finder).awaitAdmission();
       waits.joinTeam(phases.get(0));
       Member member = new Member(waits, finder, found);
+      listener.admitted(member::leave);
       member.completeEarlierWait(found);
       // That wait may have been the last one of the earlier process.
       if (member.isInTeam()) {
         return member;
       }
+    }
+  }
+
+  /** Throws if an agent would be refused as a guest now. It need not be registered yet. */
+  public static void checkGuest(ScopeContext context, String agent, List<String> phases) {
+    TeamFinder finder = new TeamFinder(context, agent, phases, Set.of());
+    List<PhaseCount> counts = finder.counts();
+    counts.forEach(it -> Applicant.requireSamePhases(finder, it.status().phases()));
+    if (finder.teamOf(counts).members().contains(agent)) {
+      Applicant.requireNotNamed(agent, finder.find().team());
     }
   }
 
