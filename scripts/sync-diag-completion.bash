@@ -24,7 +24,7 @@ _sync_diag_options() {
     list) echo "--agent --color --help --job --json --limit --no-input --outfile --output --quiet --run --sort --state --store --verbose --version" ;;
     mcp) echo "--color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     monitor) echo "--color --count --help --interval --job --json --monitor-duration --no-input --notify --outfile --output --quiet --run --store --verbose --version" ;;
-    phases) echo "--agent --color --help --job --json --no-input --outfile --output --quiet --run --stdout --store --timeout --until --verbose --version --with" ;;
+    phases) echo "--agent --color --guest --help --job --json --no-input --outfile --output --quiet --run --stdout --store --timeout --until --verbose --version --with" ;;
     redo) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     register) echo "--capability --color --help --job --json --meta --no-input --outfile --output --quiet --role --run --store --verbose --version" ;;
     registry) echo "--capability --color --help --job --json --liveness --no-input --outfile --output --quiet --run --stale-after --status --store --verbose --version" ;;

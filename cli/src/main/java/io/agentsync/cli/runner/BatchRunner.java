@@ -125,6 +125,10 @@ public final class BatchRunner implements AutoCloseable {
     }
   }
 
+  BatchSignals signals() {
+    return signals;
+  }
+
   static CommandException notReady(IOException cause) {
     return new CommandException(ExitCode.STORE, cause.getMessage() + ". No command was run.");
   }

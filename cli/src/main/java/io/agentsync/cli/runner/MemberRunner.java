@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Runs the commands of {@code phases} with a {@link BatchRunner}, one at a time, on the thread that
@@ -33,18 +34,24 @@ public final class MemberRunner implements AutoCloseable {
   /** The exit code of a condition that is false. */
   private static final int FALSE = 1;
 
+  private static final String MEMBERS = "AGENT_SYNC_MEMBERS";
+
+  /** Linux starts no program with a longer variable. Its name, "=" and a final NUL count too. */
+  private static final int LONGEST_MEMBERS = 128 * 1024 - MEMBERS.length() - 2;
+
   /**
    * What a command is told.
    *
    * @param results the team's latest payloads, as JSON
    */
-  public record Turn(String phase, long round, String results) {}
+  public record Turn(String phase, long round, Set<String> members, String results) {}
 
   private final String agent;
   private final LeftoverCommands leftovers;
   private final PrivateDirectory directory;
   private final BatchRunner runner;
   private final Optional<StopWatcher> watcher;
+  private final GuestDeparture departure;
   private boolean first = true;
 
   /**
@@ -58,6 +65,7 @@ public final class MemberRunner implements AutoCloseable {
     this.leftovers = new LeftoverCommands(call, synchronizer, agent);
     this.directory = leftovers.takeOver();
     this.runner = new BatchRunner(call, synchronizer.admin(), LIMITS, directory);
+    this.departure = new GuestDeparture(call, agent, runner.signals());
     Thread member = Thread.currentThread();
     this.watcher =
         call.scope()
@@ -65,6 +73,15 @@ public final class MemberRunner implements AutoCloseable {
             .map(
                 any ->
                     synchronizer.admin().job().watch(Optional.empty(), stop -> member.interrupt()));
+  }
+
+  /** Makes the first SIGTERM a request to leave. */
+  public void actAsGuest() {
+    runner.signals().divertFirstTerm(departure::request);
+  }
+
+  public GuestDeparture departure() {
+    return departure;
   }
 
   /** Runs a shell command, and returns whether it has succeeded. */
@@ -128,11 +145,18 @@ public final class MemberRunner implements AutoCloseable {
             "AGENT_SYNC_PHASE", turn.phase(),
             "AGENT_SYNC_ROUND", Long.toString(turn.round()),
             "AGENT_SYNC_RESULTS", writeResults(turn.results()).toString());
+    String members = String.join(",", turn.members());
     return (String)
         runner.run(
             new BatchRunner.Command(agent, agent, words, new File("/dev/null"), false),
             builder -> {
               builder.environment().putAll(variables);
+              if (members.length() <= LONGEST_MEMBERS) {
+                builder.environment().put(MEMBERS, members);
+              } else {
+                // A part of the list, or an enclosing team's, would divide the work wrongly.
+                builder.environment().remove(MEMBERS);
+              }
               leftovers.mark(turn, builder.environment());
               builder.redirectOutput(capture ? Redirect.PIPE : Redirect.INHERIT);
             },
@@ -153,6 +177,7 @@ public final class MemberRunner implements AutoCloseable {
   /** Stops whatever is left after a signal, and returns that signal, such as {@code INT}. */
   public Optional<String> finish() {
     watcher.ifPresent(StopWatcher::close);
+    departure.end();
     return runner.finish();
   }
 

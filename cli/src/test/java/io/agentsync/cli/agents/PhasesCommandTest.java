@@ -66,6 +66,30 @@ class PhasesCommandTest {
   }
 
   @Test
+  void theConditionAndTheCommandReceiveTheMembers() throws IOException {
+    String members = "echo $AGENT_SYNC_MEMBERS >>log; ";
+
+    until(members + "false", members + "false", "--with=c,b");
+
+    assertThat(log()).containsExactly("a,b,c", "a,b,c");
+  }
+
+  /** Linux allows 131,072 bytes for a variable, with its name, "=" and a final NUL. */
+  @ParameterizedTest
+  @CsvSource({"131052, 131052", "131053, 0"})
+  void aListThatIsTooLongForAVariableIsLeftOut(int length, String received) throws IOException {
+    StringBuilder list = new StringBuilder("a");
+    for (int i = 0; list.length() < length - 60; i++) {
+      list.append(",m%049d".formatted(i));
+    }
+    list.append(',').append("z".repeat(length - list.length()));
+
+    until("echo ${#AGENT_SYNC_MEMBERS} >log", "true", "--with=" + list);
+
+    assertThat(log()).containsExactly(received);
+  }
+
+  @Test
   void theCommandRunsOnceForEachPhase() throws IOException {
     assertThat(member(2, LOG)).isEqualTo(new Ran(0, "", ""));
 
@@ -313,6 +337,8 @@ class PhasesCommandTest {
           x,x --agent=a --with=b true          | names a phase twice
           x,,y --agent=a --with=b true         | is not a valid phase
           x --agent=a true                     | needs --with
+          x --agent=a true                     | or --guest
+          x --agent=a --with=b --guest true    | --guest conflicts with --with
           x --with=b true                      | no agent was specified
           x --agent=a --with=b --until= true   | --until is empty
           """)

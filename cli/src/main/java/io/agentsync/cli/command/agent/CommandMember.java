@@ -8,13 +8,16 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.render.JobAdvice;
 import io.agentsync.cli.render.agent.GivenUpLines;
+import io.agentsync.cli.runner.GuestDeparture;
 import io.agentsync.cli.runner.MemberRunner;
 import io.agentsync.cli.text.JsonText;
 import io.agentsync.internal.command.CommandFailure;
+import io.agentsync.internal.command.GuestListener;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Cause;
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.report.CauseWords;
 import io.agentsync.model.text.TeamPhrases;
@@ -24,15 +27,18 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The agent of {@code phases}: a member whose work in each phase is to run a command. */
-final class CommandMember extends SynchronizedAgent {
+final class CommandMember extends SynchronizedAgent implements GuestListener {
 
   /**
    * What the member does.
    *
+   * @param team the named members; empty for a guest
    * @param passesOutput whether the command's standard output is the member's payload
    */
   record Settings(
@@ -40,7 +46,12 @@ final class CommandMember extends SynchronizedAgent {
       List<String> phases,
       List<String> command,
       boolean passesOutput,
-      Optional<String> until) {}
+      Optional<String> until) {
+
+    boolean isGuest() {
+      return team.isEmpty();
+    }
+  }
 
   private final Invocation call;
   private final AgentSynchronizer synchronizer;
@@ -52,6 +63,8 @@ final class CommandMember extends SynchronizedAgent {
   private Optional<String> signal = Optional.empty();
   private String position = "";
   private List<Text> whenStopped = List.of();
+  private @Nullable GuestDeparture departure;
+  private @Nullable InvalidRequestException refusal;
 
   CommandMember(Invocation call, AgentSynchronizer synchronizer, String name, Settings settings) {
     super(name, synchronizer);
@@ -64,8 +77,18 @@ final class CommandMember extends SynchronizedAgent {
   int runToEnd() throws Exception {
     waitForName(this::noteConflict);
     requireNotCanceled();
+    if (settings.isGuest()) {
+      checkGuest();
+    }
     try {
       execute();
+      if (refusal != null) {
+        throw refusal;
+      }
+      if (departure().isRequested()) {
+        explainDeparture();
+        return ExitCode.TERMINATED.code();
+      }
       if (!hasWorked) {
         explainEarlyEnd();
       }
@@ -86,12 +109,26 @@ final class CommandMember extends SynchronizedAgent {
       if (!position.isEmpty()) {
         call.messages()
             .printNote(
-                "sync-diag: %s was stopped at %s. To continue, run the same command again."
-                    .formatted(getName(), position));
+                "sync-diag: %s was stopped at %s. To %s, run the same command again."
+                    .formatted(getName(), position, settings.isGuest() ? "rejoin" : "continue"));
         whenStopped.forEach(it -> call.messages().printNote(Text.of("  ", it)));
       }
       return ExitCode.afterSignal(signal.orElse("INT"));
     }
+  }
+
+  /** Registering under a named member's name would wait for that member, or hide its crash. */
+  private void checkGuest() {
+    try {
+      synchronizer.admin().localAgents().checkGuest(getName(), settings.phases());
+    } catch (StoreException e) {
+      // The registration outlasts an outage, and the application repeats this check.
+    }
+  }
+
+  private void explainDeparture() {
+    String what = departure().wasMember() ? "has left its team" : "is no longer waiting to join";
+    call.messages().printNote("sync-diag: %s %s.".formatted(getName(), what));
   }
 
   /**
@@ -172,9 +209,11 @@ final class CommandMember extends SynchronizedAgent {
   protected Map<String, Object> run() throws CommandFailure, InterruptedException {
     try (MemberRunner runner = new MemberRunner(call, synchronizer, getName())) {
       try {
-        Phases phases = joinPhases(settings.team(), settings.phases().toArray(String[]::new));
+        departure = runner.departure();
+        Phases phases = join(runner);
         boolean more = true;
-        while (more) {
+        while (more && phases != null && phases.members().contains(getName())) {
+          departure().leaveIfRequested();
           more = runPhase(phases, runner);
         }
         return Map.of();
@@ -182,6 +221,39 @@ final class CommandMember extends SynchronizedAgent {
         signal = runner.finish();
       }
     }
+  }
+
+  /** Returns null for a guest that is refused or has left, which is no failure of the agent. */
+  private @Nullable Phases join(MemberRunner runner) throws InterruptedException {
+    String[] phases = settings.phases().toArray(String[]::new);
+    if (!settings.isGuest()) {
+      return joinPhases(settings.team(), phases);
+    }
+    runner.actAsGuest();
+    try {
+      return joinPhasesAsGuest(phases);
+    } catch (InvalidRequestException e) {
+      refusal = e;
+    } catch (InterruptedException e) {
+      if (!departure().isRequested()) {
+        throw e;
+      }
+    }
+    return null;
+  }
+
+  private GuestDeparture departure() {
+    return Objects.requireNonNull(departure);
+  }
+
+  @Override
+  public void applying() throws InterruptedException {
+    departure().applying();
+  }
+
+  @Override
+  public void admitted(Runnable leave) {
+    departure().admitted(leave);
   }
 
   /** Works on the current phase, and waits for the team. Returns false if the member is done. */
@@ -196,7 +268,7 @@ final class CommandMember extends SynchronizedAgent {
             ? "--until " + (round == 1 ? "before round 1" : "after round " + (round - 1))
             : phases.toString());
     MemberRunner.Turn turn =
-        new MemberRunner.Turn(phases.current(), phases.round(), results(phases));
+        new MemberRunner.Turn(phases.current(), phases.round(), phases.members(), results(phases));
     if (checks) {
       if (runner.test(settings.until().orElseThrow(), turn)) {
         return false;

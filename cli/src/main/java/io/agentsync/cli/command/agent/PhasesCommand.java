@@ -28,14 +28,16 @@ import picocli.CommandLine.Spec;
         """
         Starts at the first phase that the team has not completed, and runs the command. When that
         exits with 0, `phases` waits until every member has finished the phase, and runs the command
-        for the next one, round after round. Every member names the same phases and the same team,
-        and may also be a Java agent that uses Phases. If the agent's name is in use, `phases` waits
-        until it is free.
+        for the next one, round after round. Every member names the same phases and, unless it is a
+        guest, the same team. It may also be a Java agent that uses Phases. If the agent's name is in
+        use, `phases` waits until it is free.
 
         The command receives $$AGENT_SYNC_PHASE, $$AGENT_SYNC_ROUND, which starts at 1, and the
         variables of `exec`. Its standard input is empty. $$AGENT_SYNC_RESULTS names a JSON file with
         the payloads of the last completion of each phase, such as {"review": {"editor": "ok\\n"}}.
         It has no entry for a member or a phase without a payload, so it starts as {}.
+        $$AGENT_SYNC_MEMBERS has the members of the phase, including guests, sorted and separated by
+        commas. It is not set if that list would take 128 KiB or more.
 
         With --stdout, what the command prints is its payload, as one unchanged string. A command that
         prints nothing, or only white space, has no payload in that phase. Output that is not UTF-8,
@@ -49,6 +51,10 @@ import picocli.CommandLine.Spec;
         SIGINT, SIGTERM and SIGHUP stop the command and its descendants. If `phases` itself is killed,
         its successor on the same machine stops the old command before it starts its own. If its job
         is canceled, `phases` stops the command, and exits with 1.
+
+        A guest answers its first SIGTERM by leaving: it finishes its phase, waits for the outcome,
+        and exits with 143. A SIGTERM to its whole process group still stops it. It exits with 1 if
+        it is dropped or the team has ended, and with 2 if it is refused.
         """)
 public final class PhasesCommand extends Subcommand<Integer> {
 
@@ -84,6 +90,12 @@ public final class PhasesCommand extends Subcommand<Integer> {
   Set<String> others = Set.of();
 
   @Option(
+      names = "--guest",
+      description =
+          "Join a running team at the start of a round, without --with, and leave it on SIGTERM.")
+  boolean guest;
+
+  @Option(
       names = "--timeout",
       paramLabel = "DURATION",
       converter = DurationConverter.class,
@@ -110,8 +122,13 @@ public final class PhasesCommand extends Subcommand<Integer> {
   @Override
   public Integer call() throws Exception {
     String name = Names.require("agent ID", call.agent(agent));
-    if (others.isEmpty()) {
-      throw CommandException.usage("phases needs --with, which names the other members");
+    if (others.isEmpty() && !guest) {
+      throw CommandException.usage(
+          "phases needs --with, which names the other members, or --guest, which joins a team without a list");
+    }
+    if (!others.isEmpty() && guest) {
+      throw CommandException.usage(
+          "--guest conflicts with --with, because a guest has no list of members; use only one of them");
     }
     others.forEach(other -> ArrivalOptions.checkListed(spec, "--with", other));
     if (until.filter(String::isBlank).isPresent()) {
