@@ -3,9 +3,9 @@
  * {@code scripts/example NAME} to run one.
  *
  * <p>Start with {@link io.agentsync.examples.QuickStartAgent}, which is one agent in its own
- * process. {@code PipelineAgent}, {@code ReviewLoop} and {@code TeamMember} also run one agent per
- * process. The other examples run all their agents in one JVM, so that a single command shows the
- * whole pattern.
+ * process. {@code PipelineAgent}, {@code Processor}, {@code ReviewLoop} and {@code TeamMember} also
+ * run one agent per process. The other examples run all their agents in one JVM, so that a single
+ * command shows the whole pattern.
  */
 @NullMarked
 package io.agentsync.examples;

@@ -5,7 +5,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +38,28 @@ class DemoTest {
     assertThat(demo("crash"))
         .containsSubsequence("kill -9", " diagnose", "scorer", "started again", "scorer begins")
         .doesNotContain("in round 1\n");
+  }
+
+  @Test
+  void theTeamGrowsAndShrinks_andSkipsNoItem() throws Exception {
+    String output = demo("scale");
+
+    assertThat(output)
+        .containsSubsequence(
+            "[ann, bob]: ",
+            "[ann, bob, cat, dan]: ",
+            "[ann, bob, dan]: ",
+            "dan was excused",
+            "[ann, bob]: ")
+        .doesNotContain("cat was excused");
+    TreeSet<Integer> done =
+        Pattern.compile("did \\[(.+)]")
+            .matcher(output)
+            .results()
+            .flatMap(share -> Stream.of(share.group(1).split(", ", -1)))
+            .map(Integer::valueOf)
+            .collect(Collectors.toCollection(TreeSet::new));
+    assertThat(done).hasSize(done.last() - 99);
   }
 
   private String demo(String name) throws Exception {

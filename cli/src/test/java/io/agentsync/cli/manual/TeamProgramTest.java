@@ -36,6 +36,11 @@ class TeamProgramTest {
   }
 
   @Test
+  void theProgramWithGuestsIsProcessor() throws IOException {
+    assertThat(example("Processor")).isEqualToNormalizingNewlines(GUIDE.program("Processor.java"));
+  }
+
+  @Test
   void theEndlessLoopIsFromTeamMember() throws IOException {
     assertThat(example("TeamMember")).containsIgnoringWhitespaces(excerpt("while (true)"));
   }
