@@ -94,10 +94,15 @@ record TeamFinder(ScopeContext context, String agent, List<String> phases, Set<S
 
   /**
    * Returns the open generation that would refuse this member's list, if there is one, and the
-   * member's arrival could not simply replace it.
+   * member's arrival could not simply replace it. A guest could complete a generation in which a
+   * named member has arrived, even a dead one, while this member is working on that phase.
    */
   Optional<OpenAttempt> obstacle(Found found) {
-    return found.current().open().filter(open -> refusesList(open) && !isHeldOnlyByGuests(open));
+    return found
+        .current()
+        .open()
+        .filter(this::refusesList)
+        .filter(open -> open.guests().isEmpty() || !open.namedArrivals().isEmpty());
   }
 
   private boolean refusesList(OpenAttempt open) {
@@ -125,7 +130,7 @@ record TeamFinder(ScopeContext context, String agent, List<String> phases, Set<S
   /** Aborts such a generation if its team is gone, and returns where the team is afterward. */
   Found abortLeftOver(Found found) {
     OpenAttempt open = obstacle(found).orElse(null);
-    if (open == null || !isLeftOver(open)) {
+    if (open == null || !(isHeldOnlyByGuests(open) || isLeftOver(open))) {
       return found;
     }
     abort(found.team().phase(), open, OTHER_MEMBERS);
