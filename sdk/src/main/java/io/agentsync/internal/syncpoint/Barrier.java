@@ -7,7 +7,6 @@ import io.agentsync.internal.syncpoint.SyncRecord.Abort;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Force;
-import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
@@ -69,10 +68,7 @@ public final class Barrier extends Generation {
     this.spec = spec;
     this.declared = declared;
     PhaseAttempt previous = point.newestAttempt().orElse(null);
-    this.attempt =
-        previous == null
-            ? PhaseAttempt.after(point.head().orElse(Head.FIRST), this)
-            : previous.followedBy(this);
+    this.attempt = previous == null ? PhaseAttempt.first(point, this) : previous.followedBy(this);
   }
 
   /**

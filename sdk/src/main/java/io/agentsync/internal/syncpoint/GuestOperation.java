@@ -26,7 +26,8 @@ public record GuestOperation(String agent, Intent intent, long round)
     boolean isDue =
         switch (intent) {
           case APPLIES -> newest != null && !hasApplied && newest.takesApplication(agent, round);
-          case RETRACTS -> newest != null && hasApplied;
+          // Even without a generation, because its first arrival may be on its way to acknowledge.
+          case RETRACTS -> hasApplied;
           case LEAVES -> newest != null && newest.isStayingAfterArrival(agent, round);
         };
     return isDue

@@ -86,13 +86,14 @@ public final class PhaseAttempt {
   }
 
   /** Returns the attempt of the first generation in a journal. */
-  static PhaseAttempt after(Head head, Barrier first) {
+  static PhaseAttempt first(SyncPoint point, Barrier first) {
+    PhaseState before = point.phaseState();
     return new PhaseAttempt(
         first,
-        head.completed() + 1,
-        head.phase(),
-        head.phase().failed().isPresent(),
-        head.phase().members(),
+        point.completed() + 1,
+        before,
+        before.failed().isPresent(),
+        before.members(),
         Map.of());
   }
 

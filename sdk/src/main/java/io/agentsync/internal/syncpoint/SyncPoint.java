@@ -63,6 +63,10 @@ public final class SyncPoint implements JournalState<SyncRecord> {
   private final Set<String> ignored = new HashSet<>();
 
   private @Nullable Head head;
+
+  /** What the head says about a team, without the applicants that have retracted since. */
+  private PhaseState carried = PhaseState.NONE;
+
   private @Nullable Spec bound;
   private @Nullable Removed removed;
   private @Nullable Removed seal;
@@ -203,7 +207,12 @@ public final class SyncPoint implements JournalState<SyncRecord> {
   }
 
   void guestNote(GuestNote record) {
-    newestAttempt().ifPresent(newest -> newest.note(record));
+    PhaseAttempt newest = newestAttempt().orElse(null);
+    if (newest != null) {
+      newest.note(record);
+    } else if (record.intent() == GuestNote.Intent.RETRACTS) {
+      carried = carried.with(carried.guestList().withoutApplicant(record.agent()));
+    }
   }
 
   void dismiss(Dismiss record) {
@@ -218,6 +227,7 @@ public final class SyncPoint implements JournalState<SyncRecord> {
   void begin(Head first) {
     if (blank()) {
       head = first;
+      carried = first.phase();
       bound = first.declared() ? first.spec().orElse(null) : null;
       generations.startAfter(first.after());
     }
@@ -400,9 +410,7 @@ public final class SyncPoint implements JournalState<SyncRecord> {
 
   /** Returns what the ended generations say about the team whose phase this may be. */
   public PhaseState phaseState() {
-    return generations.newest() instanceof Barrier newest
-        ? newest.attempt().state()
-        : headOrFirst().phase();
+    return generations.newest() instanceof Barrier newest ? newest.attempt().state() : carried;
   }
 
   // From one journal to the next (J-7).
