@@ -117,7 +117,7 @@ public final class HeldAgents {
       }
       takeovers.registered(agent, made);
       beginHolding(agent, made);
-      return made;
+      return inPresentSession(agent, made);
     } catch (AgentConflictException e) {
       takeovers.refused(agent);
       throw e;
@@ -147,7 +147,9 @@ public final class HeldAgents {
       Map<JournalName, Registration> made = batches.create(records);
       records.keySet().removeAll(made.keySet());
       made.forEach(this::beginHolding);
-      return made;
+      Map<JournalName, Registration> held = new HashMap<>(made);
+      held.replaceAll(this::inPresentSession);
+      return held;
     } finally {
       records.values().forEach(unused -> unused.slot().ifPresent(slots::free));
     }
@@ -157,6 +159,20 @@ public final class HeldAgents {
     peers.listenForAgents(this::doubt);
     heartbeats.hold(agent, made);
     own.add(agent, made);
+  }
+
+  /** If the session expired during a registration, the other agents may have moved without it. */
+  private Registration inPresentSession(JournalName agent, Registration made) {
+    if (isMine(made)) {
+      return made;
+    }
+    moving.lock();
+    try {
+      move(agent, made.session().orElse(heldBy), session.id());
+    } finally {
+      moving.unlock();
+    }
+    return heartbeats.held(agent).orElse(made);
   }
 
   private void doubt(JournalName agent) {
@@ -269,7 +285,7 @@ public final class HeldAgents {
     try {
       String present = session.id();
       if (!present.equals(heldBy)) {
-        heartbeats.heldAgents().forEach(agent -> move(agent, present));
+        heartbeats.heldAgents().forEach(agent -> move(agent, heldBy, present));
         heldBy = present;
       }
     } finally {
@@ -277,11 +293,11 @@ public final class HeldAgents {
     }
   }
 
-  private void move(JournalName agent, String present) {
+  private void move(JournalName agent, String former, String present) {
     Registration held =
         transactions
             .registration(agent)
-            .filter(standing -> holds(heldBy, standing) || holds(present, standing))
+            .filter(standing -> holds(former, standing) || holds(present, standing))
             .orElse(null);
     if (held == null) {
       release(agent);
