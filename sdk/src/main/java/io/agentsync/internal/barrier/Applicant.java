@@ -92,7 +92,10 @@ final class Applicant {
     finder.requireNotCanceled(team.phase());
     PhaseCount last = counts.get(counts.size() - 1);
     // A round can lose guests but never gains any, so the last phase knows of every guest.
-    if (last.guestList().guests().contains(agent) || team.members().contains(agent)) {
+    // That fails only after a cleanup or a rotation by a version without guests.
+    if (last.guestList().guests().contains(agent)
+        || team.guests().contains(agent)
+        || team.members().contains(agent)) {
       Found found = finder.find();
       if (found.team().guests().contains(agent)) {
         return Optional.of(found);

@@ -154,7 +154,7 @@ record TeamFinder(ScopeContext context, String agent, List<String> phases, Set<S
         if (confirmed || results.size() == completed.stream().filter(it -> it > 0).count()) {
           int index = team.position().index();
           GuestList guestList = counts.get(Math.floorMod(index - 1, counts.size())).guestList();
-          return new Found(team, counts.get(index), guestList, results);
+          return new Found(team, counts.get(index), guestList.withGuests(team.guests()), results);
         }
       } else if (confirmed) {
         throw misfit(completed);

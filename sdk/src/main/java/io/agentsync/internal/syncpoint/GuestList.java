@@ -51,6 +51,10 @@ public record GuestList(
     return applicants.getOrDefault(applicant, 0) < ENOUGH_ROUNDS ? Set.of() : tooOld;
   }
 
+  public GuestList withGuests(Set<String> others) {
+    return new GuestList(others, former, timeout, applicants, tooOld);
+  }
+
   GuestList withApplicant(String agent) {
     Map<String, Integer> more = new LinkedHashMap<>(applicants);
     more.putIfAbsent(agent, 0);

@@ -90,10 +90,9 @@ public record Team(
     Optional<PhaseStatus> previous =
         Optional.ofNullable(known.get(before(phases, position.index())));
     List<PhaseStatus> own = phases.stream().map(known::get).filter(Objects::nonNull).toList();
-    Set<String> guests =
-        previous
-            .map(PhaseStatus::nextGuests)
-            .orElse(current.map(PhaseStatus::guests).orElse(Set.of()));
+    Set<String> fixed = previous.map(PhaseStatus::nextGuests).orElse(Set.of());
+    // The tombstone of a version without guests lacks them, but the arrivals still name them.
+    Set<String> guests = fixed.isEmpty() ? current.map(PhaseStatus::guests).orElse(fixed) : fixed;
     return new Team(
         scope,
         phases,
