@@ -4,8 +4,10 @@ import static io.agentsync.testkit.Records.POINT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathering;
+import io.agentsync.Phases;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalStore;
@@ -106,6 +108,25 @@ public interface MultiProcessContract extends StoreOpener {
         // A server may still store the append that the victim had just sent.
         assertThat(clients.get(i).records()).startsWith(order.toArray(String[]::new));
       }
+    }
+  }
+
+  /** A killed guest continues when it comes back, and is dropped if it dies again in that phase. */
+  @Test
+  default void sp27_aKilledGuestMayComeBackOnceInAPhase() throws Exception {
+    try (AgentSynchronizer sync =
+            AgentSynchronizer.builder().store(location()).durability(durability()).build();
+        Agent a = sync.agent("a").with("a").join()) {
+      Phases named = a.joinPhases("collect", "publish");
+      try (ClientProcess first = GuestSteps.startGuest(location(), durability())) {
+        assertThat(GuestSteps.admit(named, first::answer)).isEqualTo(GuestSteps.knowledgeOf(named));
+      }
+      try (ClientProcess second = GuestSteps.startGuest(location(), durability())) {
+        assertThat(second.answer()).isEqualTo(GuestSteps.knowledgeOf(named));
+      }
+
+      assertThat(named.advance().excused()).containsExactly("g");
+      assertThat(named.members()).containsExactly("a");
     }
   }
 

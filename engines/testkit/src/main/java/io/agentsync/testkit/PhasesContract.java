@@ -96,6 +96,50 @@ public interface PhasesContract extends StoreOfTest {
     }
   }
 
+  /** A guest is admitted at the start of a round, and then knows what the others know. */
+  @Test
+  default void sp27_aGuestJoinsAtTheStartOfARound_andLeavesAfterItsPhase() throws Exception {
+    try (AgentSynchronizer sync = synchronizer();
+        Agent a = sync.agent("a").with("a").join();
+        Agent g = sync.agent("g").join()) {
+      Phases named = a.joinPhases("collect", "publish");
+      Phases guest = GuestSteps.admit(named, () -> g.joinPhasesAsGuest("collect", "publish"));
+
+      assertThat(guest.current()).isEqualTo("collect");
+      assertThat(GuestSteps.knowledgeOf(guest)).isEqualTo(GuestSteps.knowledgeOf(named));
+
+      guest.leave();
+      assertThat(GuestSteps.advance(named, guest).arrived()).containsExactly("a", "g");
+      assertThat(named.members()).isEqualTo(guest.members()).containsExactly("a");
+      assertThat(named.advance().required()).containsExactly("a");
+    }
+  }
+
+  /** A cleanup that deletes all history keeps the guests of a team that is down. */
+  @Test
+  default void sp27_aCleanupKeepsTheGuests() throws Exception {
+    String before;
+    try (AgentSynchronizer sync = synchronizer();
+        Agent a = sync.agent("a").with("a").join();
+        Agent g = sync.agent("g").join()) {
+      Phases named = a.joinPhases("collect", "publish");
+      GuestSteps.advance(
+          named, GuestSteps.admit(named, () -> g.joinPhasesAsGuest("collect", "publish")));
+      before = GuestSteps.knowledgeOf(named);
+    }
+
+    deleteAllHistory();
+
+    try (AgentSynchronizer sync = synchronizer();
+        Agent a = sync.agent("a").with("a").join();
+        Agent g = sync.agent("g").join()) {
+      Phases named = a.joinPhases("collect", "publish");
+      Phases guest = g.joinPhasesAsGuest("collect", "publish");
+      assertThat(Stream.of(named, guest).map(GuestSteps::knowledgeOf)).containsOnly(before);
+      assertThat(GuestSteps.advance(named, guest).arrived()).containsExactly("a", "g");
+    }
+  }
+
   private void deleteAllHistory() {
     for (int i = 0; i < 2; i++) {
       try (AgentSynchronizer cleaner = synchronizer()) {

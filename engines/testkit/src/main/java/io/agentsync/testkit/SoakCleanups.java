@@ -19,6 +19,7 @@ import io.agentsync.model.Durability;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncState;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +66,7 @@ final class SoakCleanups implements AutoCloseable {
   private final JournalStore store;
   private final Random random;
   private final Future<?> repeated;
+  private volatile Duration staleAgents = Duration.ZERO;
 
   SoakCleanups(String location, long seed) {
     sync = AgentSynchronizer.open(location);
@@ -73,13 +75,18 @@ final class SoakCleanups implements AutoCloseable {
     repeated = thread.scheduleWithFixedDelay(this::cleanUp, 500, 500, TimeUnit.MILLISECONDS);
   }
 
+  /** Sets how long the cleanups keep an agent that is gone. At first, that is no time at all. */
+  void removeAgentsAfter(Duration age) {
+    staleAgents = age;
+  }
+
   private void cleanUp() {
     try {
       sync.cleanup(
           new CleanupOptions(
               Duration.ZERO,
               Set.of(SyncState.COMPLETED, SyncState.ERROR),
-              Optional.of(Duration.ZERO),
+              Optional.of(staleAgents),
               Optional.of(Duration.ofSeconds(random.nextInt(2))),
               false));
     } catch (StoreException e) {
@@ -101,7 +108,9 @@ final class SoakCleanups implements AutoCloseable {
         return size.toString();
       }
       assertThat(System.nanoTime() - end)
-          .withFailMessage("The store has grown to %s, beyond %s", size, LEVEL)
+          .withFailMessage(
+              "The store has grown to %s, beyond %s. The agents' journals are %s",
+              size, LEVEL, agentJournals())
           .isNegative();
       Thread.sleep(200);
     }
@@ -119,12 +128,21 @@ final class SoakCleanups implements AutoCloseable {
       names.addAll(store.archived(results));
       resultRecords += names.stream().mapToInt(this::records).sum();
     }
-    AtomicInteger journals = new AtomicInteger();
+    return new Size(phaseRecords, resultRecords, agentJournals().size(), store.sessions().size());
+  }
+
+  private List<String> agentJournals() {
+    List<String> journals = new ArrayList<>();
     for (Space space : List.of(AgentJournals.SPACE, ActivityJournals.SPACE)) {
-      journals.addAndGet(store.list(space).size());
-      store.archived(space).forEach(name -> store.history(name, any -> journals.incrementAndGet()));
+      // A process that is killed before its first record leaves a journal that no cleanup removes.
+      store.list(space).stream()
+          .filter(name -> records(name) > 1)
+          .forEach(name -> journals.add(name.toString()));
+      store
+          .archived(space)
+          .forEach(name -> store.history(name, any -> journals.add(name + " (archived)")));
     }
-    return new Size(phaseRecords, resultRecords, journals.get(), store.sessions().size());
+    return journals;
   }
 
   private int records(JournalName name) {

@@ -65,4 +65,24 @@ public interface SoakContract {
           "%s (seed %d, store %s, logs %s)".formatted(e.getMessage(), seed, location(), logs), e);
     }
   }
+
+  /**
+   * Guests join and leave a team, while guests, applicants and named members are killed, and
+   * cleanups run. A ledger shows that all agree on the members and the results of each phase, and
+   * that only a killed guest's work is ever absent, with an excuse. A longer test has at least a
+   * thousand guests.
+   */
+  @Test
+  default void sp27_guestsComeAndGo_andAllAgreeOnTheMembers(
+      @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path logs) throws Exception {
+    long seed = Long.getLong("agentsync.seed", System.nanoTime());
+    try (SoakCleanups cleanups = new SoakCleanups(location(), seed);
+        GuestSoak soak = new GuestSoak(this, cleanups, logs, seed)) {
+      String counts = soak.run(TortureLength.or(Duration.ZERO).isZero() ? 0 : 1000);
+      System.out.println("Guests: " + counts + ", " + cleanups.requireLevel());
+    } catch (AssertionError | Exception e) {
+      throw new AssertionError(
+          "%s (seed %d, store %s, logs %s)".formatted(e.getMessage(), seed, location(), logs), e);
+    }
+  }
 }

@@ -77,6 +77,23 @@ final class SoakTeam implements AutoCloseable {
 
   /** Starts a process for a member, even if the member has one. */
   void start(String member) throws IOException {
+    ProcessBuilder builder =
+        process(
+            SoakMemberMain.class,
+            List.of(member, String.join(",", members), timeout.toString()),
+            file,
+            logs.resolve(member + ".log"));
+    builder.environment().put("AGENT_SYNC_STORE", location);
+    Process process = builder.start();
+    started.removeIf(each -> !each.isAlive());
+    started.add(process);
+    running.put(member, process);
+    note("started %s as %d".formatted(member, process.pid()));
+  }
+
+  /** Prepares a process that appends its standard output to a ledger. */
+  static ProcessBuilder process(Class<?> main, List<String> arguments, Path ledger, Path log)
+      throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(
@@ -94,18 +111,11 @@ final class SoakTeam implements AutoCloseable {
             "-Dorg.slf4j.simpleLogger.showDateTime=true",
             "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS"));
     command.addAll(ClassPathOption.of(System.getProperty("java.class.path")));
-    command.add(SoakMemberMain.class.getName());
-    command.addAll(List.of(member, String.join(",", members), timeout.toString()));
-    ProcessBuilder builder =
-        new ProcessBuilder(command)
-            .redirectOutput(Redirect.appendTo(file.toFile()))
-            .redirectError(Redirect.appendTo(logs.resolve(member + ".log").toFile()));
-    builder.environment().put("AGENT_SYNC_STORE", location);
-    Process process = builder.start();
-    started.removeIf(each -> !each.isAlive());
-    started.add(process);
-    running.put(member, process);
-    note("started %s as %d".formatted(member, process.pid()));
+    command.add(main.getName());
+    command.addAll(arguments);
+    return new ProcessBuilder(command)
+        .redirectOutput(Redirect.appendTo(ledger.toFile()))
+        .redirectError(Redirect.appendTo(log.toFile()));
   }
 
   void kill(String member) throws IOException, InterruptedException {
@@ -258,7 +268,7 @@ final class SoakTeam implements AutoCloseable {
     }
   }
 
-  private static void requireAlive(String member, Process process) {
+  static void requireAlive(String member, Process process) {
     if (!process.isAlive()) {
       throw new AssertionError(
           "%s has exited by itself, with code %d".formatted(member, process.exitValue()));
