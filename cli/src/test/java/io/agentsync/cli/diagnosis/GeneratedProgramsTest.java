@@ -1,6 +1,7 @@
 package io.agentsync.cli.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.agentsync.cli.diagnosis.GiveUp.First;
 import io.agentsync.cli.diagnosis.GiveUp.Way;
@@ -69,6 +70,19 @@ class GeneratedProgramsTest {
   @Test
   void anExcusedAgentIsChargedUntilItIsExcused() throws Exception {
     assertThat(violations((PROGRAMS + 7) / 8, RandomProgram::runsWithAnExcuse)).isEmpty();
+  }
+
+  /** These programs have phases, and a generator of their own. */
+  @ParameterizedTest
+  @MethodSource
+  void aTeamHasTheGuestsThatItShould_andOnlyALateMemberIsBlamed(long seed) throws Exception {
+    try (RandomTeam team = new RandomTeam(directory, random(seed))) {
+      assertThatCode(team::play).as(team::log).doesNotThrowAnyException();
+    }
+  }
+
+  static LongStream aTeamHasTheGuestsThatItShould_andOnlyALateMemberIsBlamed() {
+    return LongStream.range(0, (PROGRAMS + 49) / 50).map(i -> TestSize.SEED + i);
   }
 
   /** Returns how many further programs give up. Their checks call the tool more often. */
