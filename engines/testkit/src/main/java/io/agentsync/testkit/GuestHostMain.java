@@ -5,8 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Phases;
 import io.agentsync.SynchronizedAgent;
+import io.agentsync.internal.session.StoreErrors;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncResult;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
@@ -40,6 +42,7 @@ final class GuestHostMain extends SynchronizedAgent {
   private final Thread thread = Threads.daemon("testkit-member", this::executeOrHalt);
   private @Nullable Phases joined;
   private boolean leaving;
+  private boolean hasRun;
 
   private GuestHostMain(String name, AgentSynchronizer sync) {
     super(name, sync);
@@ -72,10 +75,25 @@ final class GuestHostMain extends SynchronizedAgent {
   private void executeOrHalt() {
     try {
       waitForName(refusal -> {});
-      execute();
+      while (!tryToExecute()) {
+        Thread.sleep(200);
+      }
     } catch (Exception e) {
       System.err.println(getName() + " has failed: " + e);
       Runtime.getRuntime().halt(2);
+    }
+  }
+
+  /** An outage may fail the registration, but nothing after it. */
+  private boolean tryToExecute() throws Exception {
+    try {
+      execute();
+      return true;
+    } catch (StoreException e) {
+      if (hasRun || !StoreErrors.mayPass(e)) {
+        throw e;
+      }
+      return false;
     }
   }
 
@@ -86,6 +104,7 @@ final class GuestHostMain extends SynchronizedAgent {
 
   @Override
   protected Map<String, Object> run() throws InterruptedException {
+    hasRun = true;
     String[] names = PHASES.toArray(String[]::new);
     while (true) {
       print("joins");
