@@ -56,9 +56,10 @@ import picocli.CommandLine.Parameters;
         -o html draws a waterfall.
 
         With an ID, shows that sync point event by event. The table keeps the latest
-        generation and the ten longest waits that failed, were repaired or were slow
-        (see `stats`), and folds each run of five or more other generations into one
-        line. -v, ID#N and the formats for programs fold nothing.
+        generation, each change of a team's members, and the ten longest waits that
+        failed, were repaired or were slow (see `stats`), and folds each run of five
+        or more other generations into one line. -v, ID#N and the formats for programs
+        fold nothing.
 
         The history remains available after `cleanup`, until the history itself is
         deleted. Exits with 1 if the job or the latest generation failed, or if a

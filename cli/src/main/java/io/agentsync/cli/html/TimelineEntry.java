@@ -3,6 +3,7 @@ package io.agentsync.cli.html;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.GenerationTimes;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.MemberChange;
 import io.agentsync.model.report.Outcomes;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
@@ -31,6 +32,7 @@ record TimelineEntry(
     Standing standing,
     boolean partial,
     Optional<Long> round,
+    List<MemberChange> changes,
     List<Explanation> causes,
     ShownNames names,
     Instant now) {
@@ -112,7 +114,8 @@ record TimelineEntry(
             .map(it -> shown(it.words().message()))
             .or(() -> times.last().map(agent -> names.inTable(scope, agent) + " arrived last"))
             .map(why -> "; " + why)
-            .orElse("");
+            .orElse("")
+        + (changes.isEmpty() ? "" : "; " + shown(MemberChange.inWords(changes)));
   }
 
   String waitedSince(Instant arrival) {

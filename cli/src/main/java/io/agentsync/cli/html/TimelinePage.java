@@ -67,6 +67,7 @@ public record TimelinePage(
               each.standing(),
               each.partial(),
               each.round(),
+              each.changes(),
               causes(each.times(), each.scope()),
               names,
               now));

@@ -117,23 +117,34 @@ public final class WaterfallPage {
   private Html rounds() {
     List<Round> all = story.rounds();
     int earlier = Math.max(0, all.size() - MOST_ROUNDS);
-    Html folded =
-        earlier == 0
-            ? Html.NONE
-            : Html.of(
-                "<details class='more'><summary>%s</summary>%s</details>",
-                Phrases.count(earlier, "earlier round"),
-                Html.each(all.subList(0, earlier), this::round));
+    List<Html> parts = new ArrayList<>();
+    int from = 0;
+    for (int i = 0; i < all.size(); i++) {
+      if (i >= earlier || !all.get(i).changes().isEmpty()) {
+        parts.add(folded(all.subList(from, i)));
+        parts.add(round(all.get(i)));
+        from = i + 1;
+      }
+    }
     return Html.section(
         "Rounds",
         "The time is how long the member worked. To see a whole payload, use explain with --agent.",
-        Html.of("%s%s", folded, Html.each(all.subList(earlier, all.size()), this::round)));
+        Html.each(parts, it -> it));
+  }
+
+  private Html folded(List<Round> some) {
+    return some.isEmpty()
+        ? Html.NONE
+        : Html.of(
+            "<details class='more'><summary>%s</summary>%s</details>",
+            Phrases.count(some.size(), "earlier round"), Html.each(some, this::round));
   }
 
   private Html round(Round round) {
     return Html.of(
         "<h3>%s</h3><table class='round'>%s</table>",
-        rounds.heading(round), Html.each(round.phases(), it -> phase(rounds.name(round, it), it)));
+        rounds.headingWithChanges(round),
+        Html.each(round.phases(), it -> phase(rounds.name(round, it), it)));
   }
 
   private Html phase(String name, Round.Phase phase) {

@@ -34,6 +34,7 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.StoryLine;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.report.Desertion;
+import io.agentsync.model.report.MemberChange;
 import io.agentsync.model.report.Story;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
@@ -64,9 +65,12 @@ public final class JournalExplainer {
   private final List<Story.Line> lines = new ArrayList<>();
   private final Set<Long> renewed = new HashSet<>();
   private final Map<String, String> names;
+  private final Map<Long, List<MemberChange>> changes;
   private boolean closed;
 
-  private JournalExplainer(JournalTranscript journal, Scope scope) {
+  private JournalExplainer(
+      JournalTranscript journal, Scope scope, Map<Long, List<MemberChange>> changes) {
+    this.changes = changes;
     this.records = new RecordExplainer(point, scope);
     this.names = currentNames(journal);
   }
@@ -83,8 +87,13 @@ public final class JournalExplainer {
     return whole.gather().map(Gather::displayNames).orElse(Map.of());
   }
 
-  /** Returns one line for each record, one for each end, and one if a generation is open. */
-  public static List<Story.Line> explain(JournalTranscript journal, Scope scope, Moment now) {
+  /**
+   * Returns one line for each record, one for each end, and one if a generation is open.
+   *
+   * @param changes the changes of a team's members, by generation
+   */
+  public static List<Story.Line> explain(
+      JournalTranscript journal, Scope scope, Map<Long, List<MemberChange>> changes, Moment now) {
     if (!journal.counts() && journal.lines().equals(ONLY_A_HEAD)) {
       return List.of(remark("removed", "removed the sync point"));
     }
@@ -95,7 +104,7 @@ public final class JournalExplainer {
               "ignored %s (%s): it was written by a process that had not noticed that the sync point was removed"
                   .formatted(journal.place(), Phrases.count(journal.lines().size(), "record"))));
     }
-    JournalExplainer explainer = new JournalExplainer(journal, scope);
+    JournalExplainer explainer = new JournalExplainer(journal, scope, changes);
     for (JournalTranscript.Line line : journal.lines()) {
       if (line instanceof JournalTranscript.Written written) {
         explainer.explainWithEnd(written.record());
@@ -151,6 +160,7 @@ public final class JournalExplainer {
     } else if (record instanceof Withdraw it) {
       add("withdraw", it.generation(), it.agent(), it.at(), records.withdraw(it));
     } else if (record instanceof GuestNote it) {
+      // The kinds of events are released, and this is the kind under which a note is stored.
       add("withdraw", it.generation(), it.agent(), it.at(), records.guestNote(it));
     } else if (record instanceof Ended it) {
       add("ended", it.generation(), null, it.at(), records.ended(it));
@@ -227,7 +237,16 @@ public final class JournalExplainer {
         end.at(),
         Explanation.effect(
             Text.format(
-                "%s%s%s", end.outcome(), canceled ? " (the job was canceled): " : ": ", meaning)));
+                "%s%s%s%s",
+                end.outcome(),
+                canceled ? " (the job was canceled): " : ": ",
+                meaning,
+                changesIn(generation))));
+  }
+
+  private Text changesIn(Generation generation) {
+    List<MemberChange> own = changes.get(generation.number());
+    return own == null ? Text.EMPTY : Text.of("; ", MemberChange.inWords(own));
   }
 
   private static Text outcome(Generation generation, End end) {
@@ -268,6 +287,6 @@ public final class JournalExplainer {
             : givenUp(open)
                 .map(it -> Text.of("ready again; ", it))
                 .orElse(Text.format("still open, %s missing", listOr("no agent", open.missing())));
-    add("open", open.number(), null, now, Explanation.effect(meaning));
+    add("open", open.number(), null, now, Explanation.effect(Text.of(meaning, changesIn(open))));
   }
 }

@@ -11,6 +11,7 @@ import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.Deadline;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.GuestOperation;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncPoint.ArrivalFate;
@@ -275,13 +276,23 @@ record RecordExplainer(SyncPoint point, Scope scope) {
   }
 
   Explanation guestNote(GuestNote record) {
+    boolean wasDue =
+        new GuestOperation(record.agent(), record.intent(), record.round()).isDueAt(point);
     point.accept(record);
-    return effect(
-        switch (record.intent()) {
-          case APPLIES -> "applied to become a guest";
-          case RETRACTS -> "retracted its application";
-          case LEAVES -> "asked to leave after this phase";
-        });
+    return switch (record.intent()) {
+      case APPLIES ->
+          wasDue
+              ? effect("applied to join as a guest (no arrival is withdrawn)")
+              : ignored("an application to join as a guest, which was repeated or out of date");
+      case RETRACTS ->
+          wasDue
+              ? effect("withdrew its application to join as a guest")
+              : ignored("its application to join as a guest had already ended");
+      case LEAVES ->
+          wasDue
+              ? effect("asked to leave the team after this phase (its arrival still counts)")
+              : ignored("a request to leave the team, which was repeated or came after its wait");
+    };
   }
 
   Explanation dismiss(Dismiss record) {

@@ -2,6 +2,7 @@ package io.agentsync.internal.history;
 
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.PhaseAttempt;
+import io.agentsync.model.report.MemberChange;
 import io.agentsync.model.report.Story.Fold;
 import io.agentsync.model.report.WaitStatus.Standing;
 import java.time.Duration;
@@ -9,12 +10,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
  * Finds the runs of generations that the table of {@code explain} folds into one line each. It
- * keeps the latest wait, and the longest of the {@link NotableWaits}.
+ * keeps the latest wait, the longest of the {@link NotableWaits}, and every round in which the
+ * members changed.
  *
  * <p>A wait at a phase can have hundreds of attempts, so only its first and last attempts are kept,
  * and those that an operator has repaired.
@@ -101,9 +104,18 @@ public final class StoryFolds {
         .flatMap(it -> it.waited().values().stream().max(Comparator.naturalOrder()));
   }
 
-  /** Returns the folds, oldest first. */
-  public List<Fold> result() {
+  /** Returns the folds, oldest first, given the changes of the members by generation. */
+  public List<Fold> result(Map<Long, List<MemberChange>> changes) {
     Set<Long> kept = kept();
+    for (int i = 0; i < waits.size(); i++) {
+      for (MemberChange change : changes.getOrDefault(waits.get(i).last().number(), List.of())) {
+        waits.get(i).keepIn(kept);
+        // The guests may have gone at a later phase of the round before.
+        if (change.kind() == MemberChange.Kind.GONE && i > 0) {
+          waits.get(i - 1).keepIn(kept);
+        }
+      }
+    }
     List<Fold> folds = new ArrayList<>();
     List<Attempt> run = new ArrayList<>();
     for (Wait wait : waits) {

@@ -9,12 +9,14 @@ import io.agentsync.model.report.JobStory.Member;
 import io.agentsync.model.report.JobStory.Span;
 import io.agentsync.model.report.JobStory.Stay;
 import io.agentsync.model.report.JobStory.Wait;
+import io.agentsync.model.report.MemberChange;
 import io.agentsync.model.report.PhasePosition;
 import io.agentsync.model.report.PhaseStatus;
 import io.agentsync.model.report.Round;
 import io.agentsync.model.report.Round.Phase;
 import io.agentsync.model.report.Round.State;
 import io.agentsync.model.report.Round.Turn;
+import io.agentsync.model.report.WaitStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -140,18 +142,44 @@ public final class TeamRounds {
         round.addAll(ofSubsets);
       }
     }
+    Map<Long, List<MemberChange>> changes = changes(own);
     return byRound.entrySet().stream()
-        .map(it -> new Round(team, it.getKey(), it.getValue()))
+        .map(
+            it ->
+                new Round(
+                    team, it.getKey(), it.getValue(), changes.getOrDefault(it.getKey(), List.of())))
         .toList();
+  }
+
+  /** Returns the changes of a team's members by round. */
+  private static Map<Long, List<MemberChange>> changes(List<Phase> phases) {
+    MemberChanges members = new MemberChanges();
+    Map<Long, List<MemberChange>> byRound = new HashMap<>();
+    for (Phase phase : phases) {
+      if (!phase.attempts().isEmpty()) {
+        WaitStatus point = last(phase.attempts()).point();
+        members
+            .next(point.phase().orElseThrow(), point.status().required(), point.status().arrived())
+            .stream()
+            // The next round says that these guests have joined.
+            .filter(it -> it.kind() != MemberChange.Kind.ADMITTED)
+            .forEach(
+                it -> byRound.computeIfAbsent(phase.round(), any -> new ArrayList<>()).add(it));
+      }
+    }
+    return byRound;
   }
 
   private NavigableMap<PhasePosition, List<Wait>> attemptsOf(List<String> team) {
     return Objects.requireNonNull(teams.get(team));
   }
 
+  /** Returns everyone who has been a named member. Guests do not make another team a subset. */
   private Set<String> everyone(List<String> team) {
     Set<String> members = new HashSet<>();
-    attemptsOf(team).values().forEach(it -> members.addAll(last(it).point().status().required()));
+    attemptsOf(team)
+        .values()
+        .forEach(it -> members.addAll(last(it).point().phase().orElseThrow().members()));
     return members;
   }
 
@@ -204,15 +232,17 @@ public final class TeamRounds {
         && outcome != JobOutcome.GOOD
         && (outcome != JobOutcome.RUNNING || start.isBefore(to))
         && !hasMovedOn(team, start)) {
-      Set<String> members = last(newest.attempts()).point().phase().orElseThrow().members();
+      PhaseStatus previous = last(newest.attempts()).point().phase().orElseThrow();
+      Set<String> members = new HashSet<>(previous.members());
+      members.addAll(previous.nextGuests());
       Phase begun = phase(team, next, start, true, List.of(), members);
       // A team that has finished is at the beginning of a round too, but its members have returned.
       long atWork =
           begun.turns().stream()
+              .filter(it -> previous.members().contains(it.member()))
               .filter(it -> it.state() != State.MISSING || !it.faults().isEmpty())
               .count();
-      int expected =
-          next.index() > 0 ? 1 : last(newest.attempts()).point().status().arrived().size();
+      int expected = next.index() > 0 ? 1 : previous.members().size() - previous.leftOut().size();
       if (atWork >= Math.max(1, expected)) {
         phases.add(begun);
       }

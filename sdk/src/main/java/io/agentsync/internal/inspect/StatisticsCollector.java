@@ -4,6 +4,7 @@ import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.history.CostTally;
 import io.agentsync.internal.history.CountedGeneration;
+import io.agentsync.internal.history.MemberChanges;
 import io.agentsync.internal.history.Statistics;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.End;
@@ -26,6 +27,7 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreHealth;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.ChargedWait;
+import io.agentsync.model.report.MemberChange;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitCosts;
 import io.agentsync.model.report.WaitHistory;
@@ -239,6 +241,7 @@ public final class StatisticsCollector {
     private final boolean timed;
     private final List<CountedGeneration> generations = new ArrayList<>();
     private final List<Timed> timeline = new ArrayList<>();
+    private final MemberChanges memberChanges = new MemberChanges();
 
     /** A journal that is archived meanwhile is read twice. */
     private final Set<String> nonces = new HashSet<>();
@@ -297,6 +300,7 @@ public final class StatisticsCollector {
 
     private void count(Reading<SyncPoint> reading) {
       failures.accept(name, reading.state());
+      Map<Long, List<MemberChange>> changes = timed ? memberChanges.in(reading.state()) : Map.of();
       for (Generation generation : reading.state().generations()) {
         if (!nonces.add(generation.nonce())) {
           continue;
@@ -324,7 +328,8 @@ public final class StatisticsCollector {
                     wait.scope(),
                     counted.standing(),
                     counted.partial(),
-                    generation.asPhase().map(PhaseAttempt::round)));
+                    generation.asPhase().map(PhaseAttempt::round),
+                    changes.getOrDefault(generation.number(), List.of())));
           }
         }
       }
@@ -354,11 +359,15 @@ public final class StatisticsCollector {
     return history(WaitCosts.NONE, newest);
   }
 
-  /** Keeps a flood of completed generations from hiding the open and the failed ones. */
+  /**
+   * Keeps a flood of completed generations from hiding the open and the failed ones, or a change of
+   * members.
+   */
   private static int interest(Timed generation) {
+    int ofSuccess = generation.changes().isEmpty() ? 0 : 1;
     return generation.standing().calledOff()
         ? 0
-        : generation.times().outcome().map(outcome -> outcome.success() ? 0 : 1).orElse(2);
+        : generation.times().outcome().map(outcome -> outcome.success() ? ofSuccess : 2).orElse(3);
   }
 
   private static Instant began(Timed generation) {

@@ -3,6 +3,7 @@ package io.agentsync.internal.inspect;
 import io.agentsync.internal.diagnosis.CanceledJob;
 import io.agentsync.internal.follow.JournalHistory;
 import io.agentsync.internal.history.JournalExplainer;
+import io.agentsync.internal.history.MemberChanges;
 import io.agentsync.internal.history.StoryFolds;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
@@ -12,6 +13,7 @@ import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncStory;
+import io.agentsync.model.report.MemberChange;
 import io.agentsync.model.report.Story;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitStatus.Standing;
@@ -40,9 +42,12 @@ final class WaitStory {
     Set<Long> succeeded = new HashSet<>();
     Map<Long, Long> rounds = new HashMap<>();
     StoryFolds folds = new StoryFolds();
+    MemberChanges members = new MemberChanges();
+    Map<Long, List<MemberChange>> changes = new HashMap<>();
     for (JournalTranscript journal : history.journals()) {
       if (journal.counts()) {
         SyncPoint state = journal.state();
+        changes.putAll(members.in(state));
         state.generations().stream()
             .filter(it -> it.end().filter(end -> end.outcome().success()).isPresent())
             .forEach(it -> succeeded.add(it.number()));
@@ -57,7 +62,7 @@ final class WaitStory {
     List<Story.Line> lines = new ArrayList<>();
     history
         .journals()
-        .forEach(journal -> lines.addAll(JournalExplainer.explain(journal, scope, now)));
+        .forEach(journal -> lines.addAll(JournalExplainer.explain(journal, scope, changes, now)));
     history.unreadable().forEach(problem -> lines.add(JournalExplainer.unreadable(problem)));
     Optional<Generation> newest = history.newest().flatMap(reading -> reading.state().newest());
     List<WaitHistory.Failed> failed = failures.take();
@@ -72,6 +77,7 @@ final class WaitStory {
     Standing standing = newest.map(it -> jobs.standingOf(name, it)).orElse(Standing.ORDINARY);
     return lines.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Story(story, lines, failed, succeeded, rounds, standing, folds.result()));
+        : Optional.of(
+            new Story(story, lines, failed, succeeded, rounds, standing, folds.result(changes)));
   }
 }

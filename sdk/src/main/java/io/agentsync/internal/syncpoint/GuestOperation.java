@@ -20,19 +20,21 @@ public record GuestOperation(String agent, Intent intent, long round)
       // The note would be ignored here.
       return new Step.Wait<>(this);
     }
-    GuestList guestList = point.phaseState().guestList();
-    boolean hasApplied = guestList.applicants().containsKey(agent);
-    PhaseAttempt newest = point.newestAttempt().orElse(null);
-    boolean isDue =
-        switch (intent) {
-          case APPLIES -> newest != null && !hasApplied && newest.takesApplication(agent, round);
-          // Even without a generation, because its first arrival may be on its way to acknowledge.
-          case RETRACTS -> hasApplied;
-          case LEAVES -> newest != null && newest.isStayingAfterArrival(agent, round);
-        };
-    return isDue
+    return isDueAt(point)
         ? new Step.Append<>(
             new GuestNote(freshOp, point.nextNumber() - 1, agent, intent, round, now), this)
-        : new Step.Done<>(guestList);
+        : new Step.Done<>(point.phaseState().guestList());
+  }
+
+  /** Returns whether the note would have an effect. */
+  public boolean isDueAt(SyncPoint point) {
+    boolean hasApplied = point.phaseState().guestList().applicants().containsKey(agent);
+    PhaseAttempt newest = point.newestAttempt().orElse(null);
+    return switch (intent) {
+      case APPLIES -> newest != null && !hasApplied && newest.takesApplication(agent, round);
+      // Even without a generation, because its first arrival may be on its way to acknowledge.
+      case RETRACTS -> hasApplied;
+      case LEAVES -> newest != null && newest.isStayingAfterArrival(agent, round);
+    };
   }
 }

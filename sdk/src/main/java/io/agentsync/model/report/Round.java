@@ -13,8 +13,10 @@ import java.util.Optional;
  *
  * @param team the IDs of the team's phases
  * @param phases those that the team has reached, each after the meetings of subsets within it
+ * @param changes who has joined or left the team in this round
  */
-public record Round(List<String> team, long number, List<Phase> phases) {
+public record Round(
+    List<String> team, long number, List<Phase> phases, List<MemberChange> changes) {
 
   /** Returns whether the team has completed the round's last phase. */
   public boolean completed() {

@@ -89,7 +89,8 @@ public record WaitHistory(
       Scope scope,
       Standing standing,
       boolean partial,
-      Optional<Long> round) {}
+      Optional<Long> round,
+      List<MemberChange> changes) {}
 
   public StoreTimeline toStoreTimeline() {
     return new StoreTimeline(timeline.stream().map(Timed::times).toList(), statistics);

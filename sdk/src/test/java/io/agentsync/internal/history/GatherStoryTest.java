@@ -25,6 +25,7 @@ import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -117,7 +118,8 @@ class GatherStoryTest {
         Stream.concat(Stream.of(Head.FIRST), Stream.of(records))
             .<JournalTranscript.Line>map(JournalTranscript.Written::new)
             .toList();
-    return JournalExplainer.explain(new JournalTranscript("g", lines, true), Scope.NONE, AT)
+    return JournalExplainer.explain(
+            new JournalTranscript("g", lines, true), Scope.NONE, Map.of(), AT)
         .stream()
         .skip(1)
         .map(Story.Line::line)

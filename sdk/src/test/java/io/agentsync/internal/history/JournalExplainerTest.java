@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.syncpoint.JournalTranscript;
+import io.agentsync.internal.syncpoint.SyncRecord.GuestNote;
+import io.agentsync.internal.syncpoint.SyncRecord.GuestNote.Intent;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoryLine;
@@ -13,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -181,6 +184,7 @@ class JournalExplainerTest {
                     List.of(new JournalTranscript.Damaged(new Problem("p", "x"))),
                     false),
                 Scope.NONE,
+                Map.of(),
                 NOW)
             .stream()
             .map(Story.Line::line)
@@ -191,6 +195,36 @@ class JournalExplainerTest {
 
   private static int shown(StoryLine line) {
     return line.what().equals("open") ? 0 : 1;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "APPLIES, x, 1, true, applied to join",
+    "APPLIES, y, 1, false, repeated",
+    "RETRACTS, y, 0, true, withdrew its application",
+    "RETRACTS, x, 0, false, already ended",
+    "LEAVES, b, 1, true, asked to leave",
+    "LEAVES, c, 1, false, request to leave"
+  })
+  void aGuestsNoteCountsOnlyIfItHasHadAnEffect(
+      Intent intent, String agent, long round, boolean counts, String meaning) {
+    String journal =
+        OPENED.replace(
+                "\"like\":\"a1\"",
+                "\"like\":\"a1\",\"member\":{\"phases\":[\"p\"],\"guests\":[\"b\",\"c\"]}")
+            + note(new GuestNote("n1", 1, "y", Intent.APPLIES, 1, NOW))
+            + note(new GuestNote("n2", 1, agent, intent, round, NOW));
+
+    StoryLine line = explain(journal).get(4);
+
+    assertThat(line.counts()).isEqualTo(counts);
+    assertThat(line.meaning()).contains(meaning);
+  }
+
+  private static String note(GuestNote note) {
+    return new String(SyncRecordCodec.encode(note), StandardCharsets.UTF_8)
+            .replaceFirst(",\"at\":\"[^\"]*\"", "")
+        + "\n";
   }
 
   private static List<StoryLine> explain(String journal) {
@@ -207,7 +241,8 @@ class JournalExplainerTest {
         throw new AssertionError(timed, e);
       }
     }
-    return JournalExplainer.explain(new JournalTranscript("p.jsonl", lines, true), Scope.NONE, NOW)
+    return JournalExplainer.explain(
+            new JournalTranscript("p.jsonl", lines, true), Scope.NONE, Map.of(), NOW)
         .stream()
         .map(Story.Line::line)
         .toList();

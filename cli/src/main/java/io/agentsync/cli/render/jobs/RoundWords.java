@@ -7,6 +7,7 @@ import io.agentsync.model.report.JobStory;
 import io.agentsync.model.report.JobStory.Fault;
 import io.agentsync.model.report.JobStory.Span;
 import io.agentsync.model.report.JobStory.Wait;
+import io.agentsync.model.report.MemberChange;
 import io.agentsync.model.report.Round;
 import io.agentsync.model.report.Round.Phase;
 import io.agentsync.model.report.Round.State;
@@ -122,10 +123,16 @@ public final class RoundWords {
         : Optional.empty();
   }
 
-  public String heading(Round round) {
+  private String heading(Round round) {
     return "Round "
         + round.number()
         + (oneTeam ? "" : " of " + String.join(", ", NameOrder.sorted(round.team())));
+  }
+
+  /** Returns the heading, followed by who has joined or left in that round. */
+  public String headingWithChanges(Round round) {
+    return heading(round)
+        + (round.changes().isEmpty() ? "" : ": " + MemberChange.inWords(round.changes()));
   }
 
   public String name(Round round, Phase phase) {

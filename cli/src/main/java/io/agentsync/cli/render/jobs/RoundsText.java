@@ -55,7 +55,10 @@ final class RoundsText {
         column, Math.min(TextWidth.of(text), verbose ? Integer.MAX_VALUE : LONGEST_NAME));
   }
 
-  /** Returns the last rounds that fit. What the members said outranks the notes on past delays. */
+  /**
+   * Returns the last rounds that fit, and in any case the changes of the members in earlier ones.
+   * What the members said outranks the notes on past delays.
+   */
   List<String> within(int room) {
     List<Round> all = words.story().rounds();
     List<List<String>> shown = lastRounds(room, false);
@@ -79,17 +82,30 @@ final class RoundsText {
                       + Phrases.count(all.size() - shown.size(), "earlier round")
                       + ".")));
     }
+    for (Round earlier : all.subList(0, all.size() - shown.size())) {
+      if (!earlier.changes().isEmpty()) {
+        lines.addAll(heading(earlier));
+      }
+    }
     shown.forEach(lines::addAll);
     return lines;
+  }
+
+  private List<String> heading(Round round) {
+    return style.wrap(style.paint(Tone.STRONG, rounds.headingWithChanges(round)));
+  }
+
+  private int linesOfChanges(Round round) {
+    return round.changes().isEmpty() ? 0 : heading(round).size();
   }
 
   private List<List<String>> lastRounds(int room, boolean brief) {
     List<Round> all = words.story().rounds();
     List<List<String>> shown = new ArrayList<>();
-    int used = 0;
+    int used = all.stream().mapToInt(this::linesOfChanges).sum();
     for (int i = all.size() - 1; i >= 0; i--) {
       List<String> lines = lines(all.get(i), brief, Integer.MAX_VALUE);
-      used += lines.size();
+      used += lines.size() - linesOfChanges(all.get(i));
       if (used > room) {
         break;
       }
@@ -100,8 +116,7 @@ final class RoundsText {
   }
 
   private List<String> lines(Round round, boolean brief, int mostRows) {
-    List<String> lines =
-        new ArrayList<>(style.wrap(style.paint(Tone.STRONG, rounds.heading(round))));
+    List<String> lines = new ArrayList<>(heading(round));
     for (Phase phase : round.phases()) {
       boolean terse = brief && phase.completed();
       List<Row> rows = new ArrayList<>(rounds.rows(phase));
