@@ -2,6 +2,7 @@ package io.agentsync.internal.diagnosis;
 
 import static io.agentsync.model.text.Phrases.some;
 
+import io.agentsync.internal.diagnosis.reason.AfterRestart;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Latecomer;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ReportedError;
@@ -46,6 +47,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,7 +99,10 @@ public final class FailedWaits {
     /** A record keeps less of a sample, so causes are compared in the form that is stored. */
     private List<?> key() {
       boolean sampled = root.reason().work().sample().isPresent();
-      RootCause stored = sampled ? StoredReasons.read(StoredReasons.write(root)) : root;
+      RootCause stored =
+          sampled
+              ? StoredReasons.read(StoredReasons.write(root)).guestsIf(any -> root.guests())
+              : root;
       return List.of(stored.key(), root.agents());
     }
 
@@ -304,8 +309,17 @@ public final class FailedWaits {
       Optional<OldArrivals> dead,
       Predicate<String> isExecutedTogether,
       Instant now) {
-    Refusal refusal = Refusal.of(NameList.of(call.expected()), NameList.of(result.required()));
     long number = result.generation();
+    // Guests are on nobody's list, so they are no part of the dispute.
+    Set<String> guests = new HashSet<>(call.membership().guests());
+    state
+        .generation(number)
+        .flatMap(Generation::asPhase)
+        .ifPresent(it -> guests.addAll(it.guests()));
+    guests.removeAll(call.membership().team());
+    List<String> list = call.expected().stream().filter(it -> !guests.contains(it)).toList();
+    List<String> team = result.required().stream().filter(it -> !guests.contains(it)).toList();
+    Refusal refusal = Refusal.of(NameList.of(list), NameList.of(team));
     Optional<Generation> open = state.generation(number).filter(Generation::open);
     Set<String> missing = open.map(Generation::missing).orElse(Set.of());
     RootCause refused = RootCause.of(refusal, Set.of(call.agent())).togetherIf(isExecutedTogether);
@@ -313,6 +327,12 @@ public final class FailedWaits {
       Explanation own = ofCall(refused.guessing(dead.get().guess()), result, scope, now);
       Advice advice =
           dead.get().repair(state.boundSpec().isPresent()).after(TeamChange.agreeOn(refusal));
+      return Explanation.of(own.cause(), own.words(), scope, List.of(advice), own.key());
+    }
+    if (!call.membership().team().isEmpty() && TeamChange.isNewcomer(call.agent(), list, team)) {
+      Explanation own = ofCall(refused.with(AfterRestart.REJOINS), result, scope, now);
+      Text ways = TeamChange.waysToAdd(Text.agent(call.agent()));
+      Advice advice = Advice.manual(Text.format("Either %s.", ways));
       return Explanation.of(own.cause(), own.words(), scope, List.of(advice), own.key());
     }
     boolean stranger =

@@ -6,6 +6,7 @@ import static io.agentsync.model.text.Phrases.time;
 
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.text.Remedies;
+import io.agentsync.internal.diagnosis.text.TeamChange;
 import io.agentsync.internal.syncpoint.PhaseAttempt;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
@@ -112,7 +113,10 @@ final class Remarks {
     if (facts.mismatches().isEmpty()) {
       return null;
     }
-    SyncStatus status = facts.status();
+    boolean areNewcomers =
+        hasRound(facts)
+            && facts.mismatches().stream()
+                .allMatch(it -> TeamChange.isNewcomer(it.agent(), it.expected(), facts.named()));
     Set<String> agents = Names.sorted(facts.mismatches().stream().map(Mismatch::agent).toList());
     return new Remark(
         "mismatched-sets",
@@ -123,19 +127,22 @@ final class Remarks {
         Text.format(
             "%s requires {%s}; %s",
             facts.number(),
-            Text.agents(status.required(), Phrases::list),
-            Text.each(facts.mismatches(), mismatch -> expected(mismatch, status.required()))),
-        "give every agent the same team and quorum, or use a different sync point ID",
+            Text.agents(facts.named(), Phrases::list),
+            Text.each(facts.mismatches(), mismatch -> expected(mismatch, facts))),
+        areNewcomers
+            ? TeamChange.waysToAdd(Text.agents(agents, Phrases::and))
+            : Text.of(
+                "give every agent the same team and quorum, or use a different sync point ID"),
         agents);
   }
 
-  private static Text expected(Mismatch mismatch, Set<String> required) {
+  private static Text expected(Mismatch mismatch, Facts facts) {
     Set<String> extra = new TreeSet<>(mismatch.expected());
-    extra.removeAll(required);
+    extra.removeAll(facts.status().required());
     return Text.of(
         Text.format(
             "%s expected {%s}",
-            Text.agent(mismatch.agent()), Text.agents(mismatch.expected(), Phrases::list)),
+            Text.agent(mismatch.agent()), Text.agents(facts.listOf(mismatch), Phrases::list)),
         extra.isEmpty()
             ? ""
             : Text.format(
@@ -271,6 +278,9 @@ final class Remarks {
         Text.quote(reason(status.reason())),
         hasRound(facts)
             ? "nothing to do; missing members rejoin where the team is"
+                + (status.missing().stream().anyMatch(facts::isGuest)
+                    ? ", but a missing guest is dropped"
+                    : "")
             : "nothing to do; in a run, missing agents receive this outcome when they arrive",
         status.missing());
   }

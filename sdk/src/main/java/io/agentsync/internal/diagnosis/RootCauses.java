@@ -655,7 +655,7 @@ public final class RootCauses {
 
   /** Raises the severity of a cause if one of its waits is running out of time. */
   private Root byDeadlines(Root root) {
-    if (isRestarting(root)) {
+    if (isRestarting(root) || root.cause().isDepartureOfGuests()) {
       return new Root(root.where(), root.cause(), Severity.INFO);
     }
 

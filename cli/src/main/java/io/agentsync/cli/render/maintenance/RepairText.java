@@ -7,6 +7,7 @@ import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Outcomes;
+import io.agentsync.model.report.PhaseStatus;
 import io.agentsync.model.report.WaitRepair;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Text;
@@ -21,7 +22,9 @@ import java.util.TreeSet;
 record RepairText(SyncRepair repair, boolean dryRun, WaitRepair result, Instant now) {
 
   Text sentence() {
-    return result.report().effective() ? Text.of(effect(), lostPayloads()) : refusal();
+    return result.report().effective()
+        ? Text.of(effect(), lostPayloads(), droppedGuests())
+        : refusal();
   }
 
   private Text lostPayloads() {
@@ -29,6 +32,19 @@ record RepairText(SyncRepair repair, boolean dryRun, WaitRepair result, Instant 
       return result.lacking(Set.of(excuse.agent()));
     }
     return repair instanceof SyncRepair.Force ? result.lacking(after().missing()) : Text.EMPTY;
+  }
+
+  private Text droppedGuests() {
+    Set<String> guests =
+        new TreeSet<>(result.found().phase().map(PhaseStatus::guests).orElse(Set.of()));
+    guests.removeAll(after().arrived());
+    return after().open() || !success() || guests.isEmpty()
+        ? Text.EMPTY
+        : Text.format(
+            ". That %s the %s %s from the team",
+            done("drops", "would drop"),
+            guests.size() == 1 ? "guest" : "guests",
+            Text.agents(guests));
   }
 
   /** Returns the subcommand that requests a repair. */

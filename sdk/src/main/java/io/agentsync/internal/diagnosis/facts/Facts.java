@@ -19,6 +19,7 @@ import io.agentsync.model.AgentStatus;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
+import io.agentsync.model.Names;
 import io.agentsync.model.Participant;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncState;
@@ -448,5 +449,26 @@ public record Facts(
    */
   public Text lacking(Collection<String> members) {
     return TeamPhrases.lacking(past.usage().sendersAmong(members));
+  }
+
+  /** Returns whether an agent is required only as the guest of a team (SP-27). */
+  public boolean isGuest(String agent) {
+    return past.usage().guests().contains(agent);
+  }
+
+  /** Returns the required agents that are not guests. */
+  public Set<String> named() {
+    return withoutGuests(status.required());
+  }
+
+  /** Returns the list of an agent that was refused. Its call has added the guests to that list. */
+  public Set<String> listOf(Mismatch refused) {
+    return withoutGuests(refused.expected());
+  }
+
+  private Set<String> withoutGuests(Set<String> agents) {
+    return past.usage().guests().isEmpty()
+        ? agents
+        : Names.sorted(agents.stream().filter(it -> !isGuest(it)).toList());
   }
 }

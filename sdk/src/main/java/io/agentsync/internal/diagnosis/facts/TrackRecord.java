@@ -64,6 +64,7 @@ public record TrackRecord(
    * @param lastCompleted the latest generation that has completed, unless it is archived
    * @param phase the open generation, if the sync point is a phase of a team
    * @param round the round of the newest generation at a phase, even if it has ended
+   * @param guests the guests of that generation (SP-27)
    */
   public record Usage(
       Map<String, Integer> passes,
@@ -73,11 +74,13 @@ public record TrackRecord(
       Map<String, Pass> latest,
       Optional<Generation> lastCompleted,
       Optional<PhaseAttempt> phase,
-      Optional<Long> round) {
-    public static final Usage NONE = ended(Optional.empty());
+      Optional<Long> round,
+      Set<String> guests) {
+    public static final Usage NONE = ended(Optional.empty(), Set.of());
 
-    private static Usage ended(Optional<Long> round) {
-      return new Usage(Map.of(), 1, false, 0, Map.of(), Optional.empty(), Optional.empty(), round);
+    private static Usage ended(Optional<Long> round, Set<String> guests) {
+      return new Usage(
+          Map.of(), 1, false, 0, Map.of(), Optional.empty(), Optional.empty(), round, guests);
     }
 
     /**
@@ -215,7 +218,14 @@ public record TrackRecord(
     Optional<Long> round = ended.asPhase().map(PhaseAttempt::round);
     return round.isEmpty()
         ? this
-        : new TrackRecord(failures, missing, usual, previous, leftOut, lag, Usage.ended(round));
+        : new TrackRecord(
+            failures,
+            missing,
+            usual,
+            previous,
+            leftOut,
+            lag,
+            Usage.ended(round, ended.asPhase().orElseThrow().guests()));
   }
 
   /** Adds how a sync point has been used, if it is open. */
@@ -255,7 +265,8 @@ public record TrackRecord(
                 .filter(Generation::completed)
                 .reduce((earlier, later) -> later),
             phase,
-            phase.map(PhaseAttempt::round));
+            phase.map(PhaseAttempt::round),
+            phase.map(PhaseAttempt::guests).orElse(Set.of()));
     // The attempts at a phase are one wait, and a member that has missed one catches up by itself.
     return phase.isPresent()
         ? new TrackRecord(0, Set.of(), usual, Optional.empty(), leftOut, lag, used)

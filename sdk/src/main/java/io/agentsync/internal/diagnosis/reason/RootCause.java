@@ -38,6 +38,8 @@ import java.util.stream.Stream;
  * @param together whether the agents run under {@code Agents.executeAll}
  * @param earlierPass a pass after which the agents may not expect to meet at the sync point again
  * @param createdByWaiter whether a waiting process has created agents with these names
+ * @param guests whether the agents are guests of the team that is waiting for them. This is not
+ *     stored.
  */
 public record RootCause(
     Reason reason,
@@ -54,7 +56,8 @@ public record RootCause(
     Style style,
     boolean together,
     Optional<EarlierPass> earlierPass,
-    boolean createdByWaiter) {
+    boolean createdByWaiter,
+    boolean guests) {
 
   /** Says how many of the first waits are in another run, or outside any run. */
   public record ForeignWaits(long count, Optional<String> run) {}
@@ -80,6 +83,7 @@ public record RootCause(
         Style.UNKNOWN,
         false,
         Optional.empty(),
+        false,
         false);
   }
 
@@ -148,6 +152,7 @@ public record RootCause(
         reason.key(),
         earlierPass,
         createdByWaiter,
+        guests,
         hint.filter(it -> it.kind() != Guess.Kind.PASSED_ON));
   }
 
@@ -238,6 +243,20 @@ public record RootCause(
     return all ? edit(it -> it.together = true) : this;
   }
 
+  /** Notes that the agents are guests, if each of them passes a test. */
+  public RootCause guestsIf(Predicate<String> isGuest) {
+    boolean all = !agents.isEmpty() && agents.stream().allMatch(isGuest);
+    return all ? edit(it -> it.guests = true) : this;
+  }
+
+  /**
+   * Returns whether the agents are guests that have ended cleanly, and that a running team will
+   * drop.
+   */
+  public boolean isDepartureOfGuests() {
+    return guests && reason instanceof EndedAgent.Left && afterRestart != AfterRestart.WAITS_ALONE;
+  }
+
   private RootCause edit(Consumer<Draft> change) {
     Draft it = new Draft();
     change.accept(it);
@@ -256,7 +275,8 @@ public record RootCause(
         it.style,
         it.together,
         it.earlierPass,
-        it.createdByWaiter);
+        it.createdByWaiter,
+        it.guests);
   }
 
   private final class Draft {
@@ -274,5 +294,6 @@ public record RootCause(
     boolean together = together();
     Optional<EarlierPass> earlierPass = earlierPass();
     boolean createdByWaiter = createdByWaiter();
+    boolean guests = guests();
   }
 }

@@ -98,7 +98,8 @@ public final class StoredReasons {
         in.constant(Fact.STYLE, Style.values()).orElse(Style.UNKNOWN),
         facts.get(Fact.TOGETHER).isPresent(),
         in.earlierPass(),
-        facts.get(Fact.CREATED).isPresent());
+        facts.get(Fact.CREATED).isPresent(),
+        /* guests= */ false);
   }
 
   private static CauseFacts withPass(CauseFacts facts, EarlierPass pass) {

@@ -13,6 +13,7 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
 import io.agentsync.internal.diagnosis.reason.Guess;
+import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RunningAgent;
@@ -142,6 +143,13 @@ public final class AbsentAgents {
    */
   public Absence reason(String id, Facts at, boolean ending) {
     MissingAgent agent = missing(id, at);
+    if (at.isGuest(id) && agent.registered().isEmpty() && agent.failure().isEmpty()) {
+      // The waiting members drop such a guest within seconds, whatever else the records say
+      // (SP-27).
+      Reason left =
+          EndedAgentRules.left(agent).map(Absence::reason).orElse(new Left(LastSign.NONE));
+      return agent.because(left, Severity.INFO).with(it -> it.guestsIf(at::isGuest));
+    }
     Absence own = ownCause(agent);
     // What has held up an earlier wait of the agent does not say what other agents are doing now.
     boolean passing = own.reason() instanceof RunningAgent || own.reason() instanceof Cycle;
@@ -155,6 +163,9 @@ public final class AbsentAgents {
         isAbout(agent, found)
             ? withHint(agent, withNotes(agent, found))
             : found.with(agent.present()::updated);
+    if (isAbout(agent, found)) {
+      found = found.with(it -> it.guestsIf(at::isGuest));
+    }
     return GatherRules.labeled(agent, withOwnFailure(agent, found))
         .with(it -> it.togetherIf(at::isExecutedTogether));
   }

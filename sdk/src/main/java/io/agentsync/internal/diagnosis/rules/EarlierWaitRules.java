@@ -30,7 +30,7 @@ final class EarlierWaitRules {
             each ->
                 agent.warning(
                     Refusal.of(
-                        NameList.of(each.expected()), NameList.of(agent.here().required()))));
+                        NameList.of(agent.at().listOf(each)), NameList.of(agent.at().named()))));
   }
 
   /**

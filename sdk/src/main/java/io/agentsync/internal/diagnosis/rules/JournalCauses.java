@@ -21,6 +21,7 @@ import io.agentsync.internal.syncpoint.FailedCall;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.PhaseAttempt;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.ArrivalStatus;
@@ -52,7 +53,13 @@ public final class JournalCauses {
 
   /** Returns the cause that was stored with the end. */
   static Optional<RootCause> stored(Generation ended) {
-    return ended.end().flatMap(End::cause).map(StoredReasons::read);
+    Set<String> guests = ended.asPhase().map(PhaseAttempt::guests).orElse(Set.of());
+    return ended
+        .end()
+        .flatMap(End::cause)
+        .map(StoredReasons::read)
+        // A longer chain begins at another sync point, which has no guests.
+        .map(it -> it.waits().size() > 1 ? it : it.guestsIf(guests::contains));
   }
 
   /** Returns the cause of a generation's end; empty if it is open, or its journal shows none. */

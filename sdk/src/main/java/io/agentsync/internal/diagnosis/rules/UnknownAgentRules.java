@@ -140,6 +140,7 @@ public final class UnknownAgentRules {
   /** Applies if the agent's name is another spelling of the name of a waiting agent. */
   static Optional<Absence> spellingOfAWaiter(MissingAgent agent) {
     return agent.here().arrived().stream()
+        .filter(it -> !agent.at().isGuest(it))
         .filter(
             other ->
                 NearNames.sameSpelling(agent.id(), other)
@@ -154,6 +155,7 @@ public final class UnknownAgentRules {
     Predicate<String> stranger =
         other ->
             !here.required().contains(other)
+                && !isApplicant(other, agent.at())
                 && agent
                     .past()
                     .refusals()
@@ -167,6 +169,10 @@ public final class UnknownAgentRules {
         .map(it -> new MisspeltAgent(it.agent(), it.expected().contains(agent.id())))
         .or(() -> agent.similarName(stranger.and(known)).map(it -> new MisspeltAgent(it, false)))
         .map(agent::warning);
+  }
+
+  private static boolean isApplicant(String agent, Facts at) {
+    return at.registry().registration(agent).flatMap(it -> it.reported().application()).isPresent();
   }
 
   private static Stream<Mismatch> refusedInItsPlace(MissingAgent agent) {
@@ -194,6 +200,7 @@ public final class UnknownAgentRules {
       return Optional.empty();
     }
     return agent.here().arrived().stream()
+        .filter(it -> !agent.at().isGuest(it))
         .filter(it -> NearNames.sameSpelling(agent.id(), it) && mayReplace(it, agent, own))
         .findFirst()
         .map(Guess.Kind.TYPO_IN_WAITER::about);
@@ -214,6 +221,7 @@ public final class UnknownAgentRules {
   /** Returns whether nothing has been seen of an agent under its own name during this wait. */
   private static boolean mayHaveAnotherName(MissingAgent agent, Reason own) {
     return agent.at().gather().isEmpty()
+        && !agent.at().isGuest(agent.id())
         && agent.registered().filter(it -> !Facts.hasFailed(it)).isEmpty()
         && agent.refusal().isEmpty()
         && own.sign().at().filter(agent.waitBegan()::isBefore).isEmpty();

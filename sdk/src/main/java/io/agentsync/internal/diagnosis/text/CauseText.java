@@ -202,6 +202,10 @@ public record CauseText(
   }
 
   private Advice nextStep() {
+    if (cause.isDepartureOfGuests()) {
+      return Advice.manual(
+          "Nothing needs to be done: the team continues without a guest that has ended.");
+    }
     Advice advice = wording().advice();
     Text step = advice.text();
     if (spent() && severity == Severity.ERROR) {
@@ -286,6 +290,7 @@ public record CauseText(
               "With %s, one agent can be restarted alone: see \"Long-lived teams\" in docs/teams.md.",
               cause.style() == Style.SCRIPT ? "the phases subcommand" : "Phases");
     } else if (next == AfterRestart.REJOINS
+        && !cause.guests()
         && reason instanceof EndedAgent
         && !(reason instanceof EndedAgent.DiedWaiting)) {
       // An excuse lasts for one phase only.
@@ -313,6 +318,14 @@ public record CauseText(
     String rejoins = agree("it rejoins", "they rejoin") + " where the team is";
     if (reason.work().activity().isProgress()) {
       return Text.of(".");
+    }
+    if (cause.guests() && reason instanceof EndedAgent) {
+      return Text.of(". The team waits only briefly for a guest, which can join again later.");
+    }
+    if (cause.guests() && mayBeHung()) {
+      return Text.format(
+          ". If %s %s hung, restart %3$s, or use excuse to drop %3$s from the team.",
+          agents(), are(), them());
     }
     if (mayBeHung()) {
       return Text.format(". If %s %s hung, restart %s: %s.", agents(), are(), them(), rejoins);

@@ -1,5 +1,6 @@
 package io.agentsync.internal.diagnosis.text;
 
+import io.agentsync.internal.diagnosis.reason.AfterRestart;
 import io.agentsync.internal.diagnosis.reason.EarlierWait;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Latecomer;
@@ -47,9 +48,16 @@ record EarlierWaitText(CauseText text) {
                     it.known().size() <= SMALL_TEAM
                         && !it.cut()
                         && CauseFacts.line(it.joined()).equals(it.joined()));
+    boolean isNewcomer =
+        text.cause().afterRestart() == AfterRestart.REJOINS
+            && TeamChange.isNewcomer(
+                text.firstName().toString(), reason.expected().known(), reason.team().known());
     return refused(
         reason,
-        "team",
+        // The registry keeps only the headline, and a busy team soon leaves the refusal behind.
+        isNewcomer
+            ? "team (a new member needs --guest or joinPhasesAsGuest, or you must stop the whole team)"
+            : "team",
         small
             ? Text.format(
                 "%s expected {%s}, but the others expected {%s}",

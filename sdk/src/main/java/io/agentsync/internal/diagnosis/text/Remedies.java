@@ -7,6 +7,7 @@ import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.DiedWaiting;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
@@ -66,7 +67,18 @@ public final class Remedies {
     if (cause.cause().afterRestart() == AfterRestart.DEADLOCKS) {
       return List.of(repeatPhase(where.syncId()));
     }
+    if (cause.cause().isDepartureOfGuests()) {
+      return List.of(cause.advice());
+    }
     Facts first = points.apply(where.syncId());
+    if (cause.cause().reason() instanceof Left && hasOnlyGuestsLeft(first, where)) {
+      // A repair would let the guests continue alone, and no list can lack every named member.
+      return List.of(
+          Advice.manual(
+              Text.format(
+                  "If the team has finished, stop its guests. Otherwise, restart %s.",
+                  cause.agents())));
+    }
     List<Advice> wrongList = TeamChange.atPhase(first, cause);
     if (!wrongList.isEmpty()) {
       // An abort would end the healthy members, and an excuse would make the wrong list the team.
@@ -103,6 +115,11 @@ public final class Remedies {
                 && died.error().isEmpty()
                 && died.leftRunning().isEmpty());
     return killed && facts(where).stream().allMatch(Remedies::hasOnlyDeadLeads);
+  }
+
+  private static boolean hasOnlyGuestsLeft(Facts phase, WaitRoot where) {
+    return phase.status().arrived().stream().anyMatch(phase::isGuest)
+        && where.agents().containsAll(phase.named());
   }
 
   private static boolean hasOnlyDeadLeads(Facts point) {
@@ -354,7 +371,7 @@ public final class Remedies {
     for (Facts facts : facts(where).stream().sorted(GATHERS_LAST).toList()) {
       String syncId = facts.status().syncId();
       List<String> missing = missing(facts.status(), where);
-      String extent = facts.gather().isPresent() ? "" : ", for this wait only";
+      String extent = facts.gather().isPresent() ? "" : extent(missing, facts);
       String words =
           found.isEmpty()
               ? "Or continue without %s" + extent + "%3$s:"
@@ -385,6 +402,14 @@ public final class Remedies {
       }
     }
     return firstOf(found);
+  }
+
+  private static String extent(List<String> missing, Facts at) {
+    if (missing.isEmpty() || !missing.stream().allMatch(at::isGuest)) {
+      return ", for this wait only";
+    }
+    return ", which drops %s from the team"
+        .formatted(missing.size() == 1 ? "that guest" : "those guests");
   }
 
   /** Shortens a list with one command for each sync point, and says so. */

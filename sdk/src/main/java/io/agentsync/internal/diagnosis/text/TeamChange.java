@@ -19,6 +19,7 @@ import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import io.agentsync.model.text.WaitKind;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 
@@ -38,6 +39,18 @@ public record TeamChange(String syncId, long generation, Scope scope, boolean de
   /** Returns the sentence that holds for every refusal. */
   public static String agreeOn(Refusal refusal) {
     return SAME.formatted(EarlierWaitText.disputedSetting(refusal));
+  }
+
+  /** Returns whether an agent has added itself, and perhaps others, to the list of a team. */
+  public static boolean isNewcomer(String agent, Collection<String> list, Collection<String> team) {
+    return !team.contains(agent) && list.contains(agent) && list.containsAll(team);
+  }
+
+  /** Returns both ways to add agents to a running team, as part of a sentence. */
+  public static Text waysToAdd(Text agents) {
+    return Text.format(
+        "start %s with --guest (in Java, joinPhasesAsGuest) instead of a list, or stop the whole team and start every named member with the longer list",
+        agents);
   }
 
   /**
@@ -96,26 +109,25 @@ public record TeamChange(String syncId, long generation, Scope scope, boolean de
     Reason reason = cause.cause().reason();
     PhaseAttempt attempt = point.past().usage().phase().orElse(null);
     boolean unknown = reason instanceof NeverSeen || reason instanceof MisspeltAgent;
-    if (attempt == null
-        || status.arrived().isEmpty()
-        || !(unknown || reason instanceof TeamMismatch)) {
+    List<String> withLists = status.arrived().stream().filter(it -> !point.isGuest(it)).toList();
+    if (attempt == null || withLists.isEmpty() || !(unknown || reason instanceof TeamMismatch)) {
       return List.of();
     }
     Text arrived =
         Text.format(
             "%s arrived with the list {%s}",
-            Text.agents(status.arrived(), it -> Phrases.list(it, "has", "have")),
-            Text.agents(status.required(), Phrases::list));
+            Text.agents(withLists, it -> Phrases.list(it, "has", "have")),
+            Text.agents(point.named(), Phrases::list));
     for (Mismatch other : point.mismatches()) {
       if (!status.arrived().contains(other.agent())
-          && Team.replacesSome(other.expected(), status.required())) {
+          && Team.replacesSome(point.listOf(other), point.named())) {
         return List.of(
             Advice.manual(
                 Text.format(
                     "%s, and %s with {%s}. Stop the members whose list is wrong, and start them with the right one.",
                     arrived,
                     Text.agent(other.agent()),
-                    Text.agents(other.expected(), Phrases::list))));
+                    Text.agents(point.listOf(other), Phrases::list))));
       }
     }
     if (!unknown || attempt.replaced().isEmpty()) {
@@ -125,10 +137,7 @@ public record TeamChange(String syncId, long generation, Scope scope, boolean de
         Advice.manual(
             Text.format(
                 "%s, which lacks %s. If that is a typo, restart %s with the right list. Otherwise, start %s.",
-                arrived,
-                Text.agents(attempt.replaced()),
-                Text.agents(status.arrived()),
-                cause.agents())));
+                arrived, Text.agents(attempt.replaced()), Text.agents(withLists), cause.agents())));
   }
 
   /** A single name that the team does not know is more likely to be a typo. */
