@@ -26,6 +26,7 @@ import io.agentsync.model.report.Remark;
 import io.agentsync.model.report.SameReason;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Standstill;
+import io.agentsync.model.report.Standstill.StrandedApplicant;
 import io.agentsync.model.report.Standstill.StuckAgent;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.UnwritableStore;
@@ -139,6 +140,7 @@ public record HealthCheck(
         incidents.add(each);
       }
     }
+    addApplicants(found.standstill().applicants(), incidents, muted);
 
     String unwritable = found.standstill().unwritable().orElse(null);
     if (unwritable != null) {
@@ -176,6 +178,27 @@ public record HealthCheck(
         }
       }
     }
+  }
+
+  /** An applicant adds nothing to an alarm about its team, and a deployment needs a moment. */
+  private void addApplicants(
+      List<StrandedApplicant> applicants, List<Incident> incidents, List<Incident> muted) {
+    List<Incident> others = List.copyOf(incidents);
+    for (StrandedApplicant applicant : applicants) {
+      boolean isCovered =
+          hasJustStopped(applicant.teamEndedAt())
+              || others.stream().anyMatch(it -> isAboutTeamOf(applicant, it.problem()));
+      (isCovered ? muted : incidents).add(Incidents.ofApplicant(applicant, now));
+    }
+  }
+
+  private static boolean isAboutTeamOf(StrandedApplicant applicant, HealthProblem problem) {
+    return problem.kind() == Kind.AGENT
+        ? problem.scope().equals(applicant.name().scope())
+            && (applicant.members().contains(problem.id())
+                || applicant.name().id().equals(problem.id()))
+        : problem.scope().equals(applicant.worksIn())
+            && !Collections.disjoint(problem.ids(), applicant.phases());
   }
 
   /** A service may run each request as a block with a new name, so equal errors are one problem. */

@@ -16,6 +16,7 @@ import io.agentsync.model.report.QuietProgram;
 import io.agentsync.model.report.SameReason;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Standstill.QuietTeam;
+import io.agentsync.model.report.Standstill.StrandedApplicant;
 import io.agentsync.model.report.Standstill.StuckAgent;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
@@ -173,6 +174,17 @@ final class Incidents {
         HealthProblem.Type.STUCK,
         agent.message(),
         List.of(running(agent.name())));
+  }
+
+  static Incident ofApplicant(StrandedApplicant applicant, Instant now) {
+    return ongoing(
+        Kind.AGENT,
+        applicant.name(),
+        applicant.worksIn(),
+        Severity.WARNING,
+        HealthProblem.Type.STUCK,
+        applicant.message(now),
+        List.of(running(applicant.name())));
   }
 
   static Incident ofQuiet(QuietTeam quiet, Severity severity, Instant now) {

@@ -107,7 +107,7 @@ final class ListCommand extends Subcommand<ExitCode> {
               survey.points(),
               unfiltered && !call.scope().isJob() && !call.verbose(),
               survey.standstill().cleanedUp().stream()
-                  .filter(it -> agent.isEmpty() || it.members().contains(agent.get()))
+                  .filter(it -> agent.isEmpty() || it.includes(agent.get()))
                   .toList(),
               survey.standstill().teams());
       call.answers().print(list);

@@ -50,7 +50,7 @@ record RegistryAdvice(Invocation call, ProgressMark progress, Optional<Survey> s
     left = advise(left, this::mayHaveRecovered, this::onRecovered);
     left = advise(left, lacksOnlyHeartbeats(), this::onHeartbeats);
     left = advise(left, AgentEntry::together, this::onTheirProgram);
-    left = advise(left, it -> Team.ofMember(it.name(), teams).isPresent(), this::onMembers);
+    left = advise(left, it -> isNamedMember(it, teams), this::onMembers);
     if (left.isEmpty()) {
       return;
     }
@@ -165,7 +165,13 @@ record RegistryAdvice(Invocation call, ProgressMark progress, Optional<Survey> s
     printCommandForFirst(agents, "deregister");
   }
 
-  /** Deregistering a member would not keep its team from waiting for it. */
+  private static boolean isNamedMember(AgentEntry agent, List<Team> teams) {
+    return Team.ofMember(agent.name(), teams)
+        .filter(it -> it.members().contains(agent.name().id()))
+        .isPresent();
+  }
+
+  /** Deregistering a named member would not keep its team from waiting for it. */
   private void onMembers(List<AgentEntry> members) {
     print(
         "Check and restart %s. A member rejoins where its team is. If one is gone for good, restart the team with a list that lacks it."

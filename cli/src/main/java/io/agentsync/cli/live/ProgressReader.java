@@ -23,7 +23,12 @@ public record ProgressReader(Reports reports, Instant now) {
 
   public ProgressMark ofAgents(Collection<AgentEntry> agents) {
     return read(agents.stream().map(AgentEntry::name).toList())
-        .withSuspended(reports.suspended(agents));
+        .with(
+            reports.suspended(agents),
+            agents.stream()
+                .filter(it -> it.application().isPresent())
+                .map(AgentEntry::name)
+                .collect(Collectors.toSet()));
   }
 
   /** Reads the progress of the registered participants, and of the agents behind the causes. */
@@ -51,6 +56,7 @@ public record ProgressReader(Reports reports, Instant now) {
         Scope.NONE,
         List.of(),
         List.of(),
+        Set.of(),
         Set.of(),
         read.sleeps());
   }
@@ -80,6 +86,7 @@ public record ProgressReader(Reports reports, Instant now) {
         Scope.NONE,
         found.gathers(),
         found.teams(),
+        Set.of(),
         Set.of(),
         read.sleeps());
   }

@@ -67,8 +67,14 @@ public final class ModelFields {
   }
 
   private static JsonFields json(Team team) {
-    return new JsonFields()
-        .names("members", team.members())
+    JsonFields fields = new JsonFields().names("members", team.members());
+    if (!team.guests().isEmpty()) {
+      fields.names("guests", team.guests());
+    }
+    if (!team.applicants().isEmpty()) {
+      fields.names("applicants", team.applicants());
+    }
+    return fields
         .put("phases", team.phases())
         .put("phase", team.phase())
         .put("round", team.round())

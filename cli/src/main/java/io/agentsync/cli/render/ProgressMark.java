@@ -38,6 +38,7 @@ import java.util.stream.Stream;
  * @param gathers the gathers of the agents' jobs
  * @param teams the teams in the agents' jobs and runs
  * @param suspended the agents whose processes are known to be suspended
+ * @param applicants the agents that are waiting to join a team as guests
  */
 public record ProgressMark(
     Instant readAt,
@@ -48,6 +49,7 @@ public record ProgressMark(
     List<WaitStatus> gathers,
     List<Team> teams,
     Set<ScopedName> suspended,
+    Set<ScopedName> applicants,
     Sleeps sleeps) {
 
   /** The word that the diagnosis uses for such an agent. */
@@ -58,7 +60,17 @@ public record ProgressMark(
       Map<ScopedName, AgentActivity> activities,
       Map<ScopedName, String> waits,
       Scope scope) {
-    this(readAt, activities, waits, Map.of(), scope, List.of(), List.of(), Set.of(), Sleeps.NONE);
+    this(
+        readAt,
+        activities,
+        waits,
+        Map.of(),
+        scope,
+        List.of(),
+        List.of(),
+        Set.of(),
+        Set.of(),
+        Sleeps.NONE);
   }
 
   public static final ProgressMark NONE =
@@ -70,12 +82,26 @@ public record ProgressMark(
   /** Returns the progress of the agents of a job, or of those outside jobs. */
   public ProgressMark in(Scope other) {
     return new ProgressMark(
-        readAt, activities, waits, arrivals, other, gathers, teams, suspended, sleeps);
+        readAt, activities, waits, arrivals, other, gathers, teams, suspended, applicants, sleeps);
   }
 
-  public ProgressMark withSuspended(Set<ScopedName> agents) {
+  public ProgressMark with(Set<ScopedName> suspendedAgents, Set<ScopedName> applying) {
     return new ProgressMark(
-        readAt, activities, waits, arrivals, scope, gathers, teams, agents, sleeps);
+        readAt,
+        activities,
+        waits,
+        arrivals,
+        scope,
+        gathers,
+        teams,
+        suspendedAgents,
+        applying,
+        sleeps);
+  }
+
+  /** Returns whether an agent is waiting to join a team as a guest. */
+  public boolean isApplicant(AgentInfo agent) {
+    return applicants.contains(ScopedName.ofAgent(agent.agentId(), scope));
   }
 
   /** Returns whether an agent's process is suspended, which matters more than what it was doing. */
@@ -143,6 +169,7 @@ public record ProgressMark(
         && agent.status() != AgentStatus.INACTIVE
         && agent.status() != AgentStatus.ERROR
         && agent.needs().isEmpty()
+        && !isApplicant(agent)
         && waitingAt(agent).isEmpty();
   }
 
@@ -167,7 +194,9 @@ public record ProgressMark(
 
   /** Returns {@code quiet for 4m10s} or {@code progress 2s ago}; empty if it is unknown. */
   public Optional<String> phrase(AgentInfo agent) {
-    return worded(agent, "quiet for %s", "progress %s ago", "working");
+    return isApplicant(agent)
+        ? Optional.empty()
+        : worded(agent, "quiet for %s", "progress %s ago", "working");
   }
 
   /** Returns {@code working on collect} for a member of a team that is in a phase. */
@@ -189,7 +218,7 @@ public record ProgressMark(
 
   /** Returns the cell for a column whose header is PROGRESS. */
   public Table.Cell cell(AgentInfo agent) {
-    if (waitingAt(agent).isPresent()) {
+    if (waitingAt(agent).isPresent() || isApplicant(agent)) {
       return Table.cell("waiting");
     }
     return Table.cell(tone(agent), worded(agent, "quiet for %s", "%s ago", "now").orElse("-"));

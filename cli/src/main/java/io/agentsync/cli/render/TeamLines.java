@@ -9,6 +9,7 @@ import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.report.Standstill.QuietTeam;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 
 /** Says where each team is, above the sync points that are its phases. */
 public final class TeamLines {
@@ -81,7 +83,13 @@ public final class TeamLines {
       lines.addAll(
           style.wrap(
               style.paint(Tone.STRONG, "Team " + Phrases.first(team.members(), MOST_NAMES) + place)
-                  + style.plain(": " + position(team) + ", " + state(team, waits) + takeover(team)),
+                  + style.plain(
+                      guests(team)
+                          + ": "
+                          + position(team)
+                          + ", "
+                          + state(team, waits)
+                          + takeover(team)),
               2));
       advice(team).ifPresent(it -> lines.addAll(style.wrap(style.plain("  " + it), 2)));
     }
@@ -118,6 +126,23 @@ public final class TeamLines {
         .filter(it -> it.team().phases().equals(team.phases()))
         .findFirst()
         .flatMap(TeamLines::adviceOnDownMembers);
+  }
+
+  /** Returns the guests and applicants in parentheses, or nothing if there are none. */
+  private static String guests(Team team) {
+    StringJoiner groups = new StringJoiner("; ", " (", ")").setEmptyValue("");
+    addGroup("guest", team.guests(), groups);
+    addGroup("applicant", team.applicants(), groups);
+    return groups.toString();
+  }
+
+  private static void addGroup(String noun, Set<String> names, StringJoiner groups) {
+    if (!names.isEmpty()) {
+      groups.add(
+          noun
+              + (names.size() == 1 ? " " : "s ")
+              + Phrases.first(NameOrder.sorted(names), MOST_NAMES));
+    }
   }
 
   /** A team that has stopped between two rounds may have finished, and never begin the next. */

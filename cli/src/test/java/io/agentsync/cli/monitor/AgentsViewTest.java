@@ -115,6 +115,7 @@ class AgentsViewTest {
             List.of(),
             List.of(),
             Set.of(),
+            Set.of(),
             Sleeps.NONE);
     return row(writer(Optional.of("loading")), progress, Set.of());
   }

@@ -39,6 +39,8 @@ public record AnswerSchema(String name) {
           "attempt",
           "canceled",
           "abandoned",
+          "guests",
+          "applicants",
           "partial",
           "failingWorkers",
           "round",

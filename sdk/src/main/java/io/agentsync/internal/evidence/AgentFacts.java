@@ -19,6 +19,7 @@ import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.RegistrationPeriod;
@@ -37,8 +38,10 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.GuestApplication;
 import io.agentsync.model.report.QuietProgram.NextRun;
 import io.agentsync.model.report.Sleeps;
+import io.agentsync.model.report.Team;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -71,6 +74,7 @@ public final class AgentFacts implements Facts.Registry {
   private final Map<String, Optional<AgentInfo>> agents = new TreeMap<>();
   private final Set<Problem> problems = new LinkedHashSet<>();
   private final List<AgentInfo> proposing = new ArrayList<>();
+  private final Map<String, GuestApplication> applications = new TreeMap<>();
   private @Nullable Set<String> names;
   private @Nullable Set<String> listed;
   private boolean namesAreOld;
@@ -98,7 +102,7 @@ public final class AgentFacts implements Facts.Registry {
     return AgentJournals.in(scope).journal(id);
   }
 
-  /** Takes all agents, with their proposals. */
+  /** Takes all agents, with their proposals and applications. */
   void take(RegistrySurvey survey) {
     for (AgentInfo agent : survey.agents()) {
       boolean present = !all.hasStopped(journal(agent.agentId()));
@@ -106,6 +110,8 @@ public final class AgentFacts implements Facts.Registry {
       if (present && agent.proposal().isPresent()) {
         proposing.add(agent);
       }
+      all.application(journal(agent.agentId()), agent)
+          .ifPresent(it -> applications.put(agent.agentId(), it));
     }
     names = Set.copyOf(agents.keySet());
     survey.problems().stream().filter(problem -> !problem.unused()).forEach(problems::add);
@@ -116,6 +122,7 @@ public final class AgentFacts implements Facts.Registry {
     namesAreOld = true;
     parts = earlier.parts;
     proposing.addAll(earlier.proposing);
+    applications.putAll(earlier.applications);
     problems.addAll(earlier.problems);
   }
 
@@ -295,6 +302,21 @@ public final class AgentFacts implements Facts.Registry {
   @Override
   public List<AgentInfo> proposing() {
     return proposing;
+  }
+
+  boolean isApplicant(String id) {
+    return applications.containsKey(id);
+  }
+
+  /**
+   * Returns the running agents that apply to a team. Only a read of the whole registry finds them.
+   */
+  List<String> applicantsTo(Team team) {
+    return applications.entrySet().stream()
+        .filter(it -> it.getValue().phases().equals(team.phases()))
+        .map(Map.Entry::getKey)
+        .filter(it -> assignment(it).flatMap(Assignment::run).equals(team.scope().run()))
+        .toList();
   }
 
   @Override

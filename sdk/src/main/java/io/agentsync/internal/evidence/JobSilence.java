@@ -35,7 +35,8 @@ record JobSilence(Scope job, AgentFacts agents, Moment now) {
             .filter(it -> Programs.standsForProgram(it.agentId()))
             .sorted(Comparator.comparing(it -> !it.agentId().equals(Programs.AGENT)))
             .toList();
-    if (programs.isEmpty()) {
+    // An applicant to a team is waiting, although no wait shows it.
+    if (programs.isEmpty() || running.stream().anyMatch(it -> agents.isApplicant(it.agentId()))) {
       return Optional.empty();
     }
     List<JobWait> waits = ofJob.get();

@@ -6,12 +6,14 @@ import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.RegistrationPeriod;
+import io.agentsync.internal.registry.ReportedProgress;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
@@ -20,6 +22,7 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Activities;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Crashes;
+import io.agentsync.model.report.GuestApplication;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Sleeps;
@@ -180,7 +183,8 @@ public final class Registries {
                 canceled.test(scope),
                 scope.isJob() ? scope : Scope.ofRun(run),
                 hasStopped(name),
-                registration(name).filter(Registration::isExecutedTogether).isPresent()));
+                registration(name).filter(Registration::isExecutedTogether).isPresent(),
+                application(name, agent)));
       }
       problems.addAll(survey.problems());
     }
@@ -325,6 +329,17 @@ public final class Registries {
   /** Returns the registration of an agent that has been read. */
   Optional<Registration> registration(JournalName name) {
     return Optional.ofNullable(registrations.get(name));
+  }
+
+  /** Returns the application of an agent that has been read, unless it is no longer running. */
+  Optional<GuestApplication> application(JournalName name, AgentInfo agent) {
+    Registration held = registrations.get(name);
+    if (held == null || agent.liveness() == Liveness.DEAD) {
+      return Optional.empty();
+    }
+    ReportedProgress last = held.reported();
+    return last.application()
+        .map(it -> new GuestApplication(it.phases(), last.lastAction(), it.timeout()));
   }
 
   boolean isExpected(JournalName name) {

@@ -31,7 +31,7 @@ public final class Teams {
 
   private final Map<List<String>, Team> byPhases = new HashMap<>();
 
-  public Teams(List<Subject> subjects, Facts.Registry agents) {
+  public Teams(List<Subject> subjects, AgentFacts agents) {
     Map<String, PhaseStatus> barriers = new HashMap<>();
     for (Subject subject : subjects) {
       List<String> phases = phasesAt(subject);
@@ -40,8 +40,9 @@ public final class Teams {
           subjects.forEach(it -> statusOf(it).ifPresent(its -> barriers.put(it.name().id(), its)));
         }
         Team team = Team.of(subject.scope(), phases, barriers);
-        boolean running = team.members().stream().anyMatch(it -> runs(it, team.scope(), agents));
-        byPhases.put(phases, running ? team : team.stopped());
+        boolean running = team.everyone().stream().anyMatch(it -> runs(it, team.scope(), agents));
+        byPhases.put(
+            phases, (running ? team : team.stopped()).withApplicants(agents.applicantsTo(team)));
       }
     }
   }
@@ -49,7 +50,8 @@ public final class Teams {
   /**
    * Returns the teams whose phases a cleanup has all removed, as it does if a team hangs for long.
    */
-  public static List<Team> cleanedUp(StoreView store, Scope scope, List<WaitStatus> waits) {
+  public static List<Team> cleanedUp(
+      StoreView store, Scope scope, List<WaitStatus> waits, AgentFacts agents) {
     Space space = SyncSpaces.syncPoints(scope);
     Map<String, PhaseStatus> removed;
     try {
@@ -73,6 +75,7 @@ public final class Teams {
         .filter(it -> !it.isEmpty())
         .distinct()
         .map(it -> Team.of(scope, it, removed))
+        .map(it -> it.withApplicants(agents.applicantsTo(it)))
         .toList();
   }
 
@@ -88,7 +91,7 @@ public final class Teams {
       return team;
     }
     subjects.forEach(it -> statusOf(it).ifPresent(its -> known.put(it.name().id(), its)));
-    Team whole = Team.of(team.scope(), team.phases(), known);
+    Team whole = Team.of(team.scope(), team.phases(), known).withApplicants(team.applicants());
     return team.running() ? whole : whole.stopped();
   }
 

@@ -43,7 +43,7 @@ public record AgentInspector(StoreView store, TimeSource time, SubjectReader sub
   public List<Crashes> crashes(List<Team> teams, WaitHistory history, Instant since) {
     Set<ScopedName> members = new LinkedHashSet<>();
     for (Team team : teams) {
-      List<String> names = new ArrayList<>(team.members());
+      List<String> names = new ArrayList<>(team.everyone());
       names.addAll(team.leftOut());
       // A team does not know its former members, but its earlier rounds do.
       for (String phase : team.phases()) {

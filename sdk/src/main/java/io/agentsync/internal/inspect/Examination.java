@@ -123,7 +123,12 @@ public final class Examination {
 
   /** Returns the teams of a run, or of no run, that have no phase among the given waits. */
   public List<Team> cleanedUpTeams(Scope scope, List<WaitStatus> waits) {
-    return Teams.cleanedUp(store, scope, waits);
+    return Teams.cleanedUp(store, scope, waits, agents.in(SyncSpaces.syncPoints(scope)));
+  }
+
+  /** Returns whether a member has begun to join a team with a phase, even if it has not arrived. */
+  public boolean isPhase(Scope scope, String syncId) {
+    return agents.in(SyncSpaces.syncPoints(scope)).isPhase(scope, syncId);
   }
 
   /** Returns the agents that all runs share, which are read now unless a space has needed them. */

@@ -2,6 +2,7 @@ package io.agentsync.model.report;
 
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.text.Scope;
+import java.util.Optional;
 
 /**
  * A registered agent, with the job that owns it.
@@ -11,6 +12,7 @@ import io.agentsync.model.text.Scope;
  * @param worksIn the job or run for which it was registered, or {@link Scope#NONE}
  * @param stopped whether it is a command that was stopped cleanly, although its status is ERROR
  * @param together whether it runs under {@code Agents.executeAll}
+ * @param application present if it is running, and is waiting to join a team as a guest
  */
 public record AgentEntry(
     AgentInfo info,
@@ -18,9 +20,10 @@ public record AgentEntry(
     boolean canceled,
     Scope worksIn,
     boolean stopped,
-    boolean together) {
+    boolean together,
+    Optional<GuestApplication> application) {
   public AgentEntry(AgentInfo info, Scope scope, boolean canceled, Scope worksIn) {
-    this(info, scope, canceled, worksIn, false, false);
+    this(info, scope, canceled, worksIn, false, false, Optional.empty());
   }
 
   public AgentEntry(AgentInfo info, Scope scope, boolean canceled) {

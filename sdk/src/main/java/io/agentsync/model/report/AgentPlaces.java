@@ -78,7 +78,8 @@ public final class AgentPlaces {
                     agent.canceled(),
                     place.scope(),
                     agent.stopped(),
-                    agent.together())
+                    agent.together(),
+                    agent.application())
                 : agent);
       }
     }

@@ -45,7 +45,7 @@ public record HealthProblem(
     FAILED_BLOCK,
     /** An agent keeps crashing, even if it is running at the moment. */
     CRASH_LOOP,
-    /** An agent is deadlocked, or its step is overdue. */
+    /** An agent is deadlocked, its step is overdue, or it applies to a team that is not running. */
     STUCK,
     /** A program or a team makes no progress. */
     QUIET,
@@ -65,7 +65,9 @@ public record HealthProblem(
     }
   }
 
-  /** Returns whether agents are blocked by the store, a deadlock or an overdue step. */
+  /**
+   * Returns whether agents are blocked by the store, a deadlock, an overdue step or an absent team.
+   */
   public boolean blocksWithoutWait() {
     return kind == Kind.STORE || type == Type.STUCK;
   }

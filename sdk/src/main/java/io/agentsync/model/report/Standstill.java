@@ -15,6 +15,7 @@ import java.util.Set;
  * @param unwritable why no agent can write to the store, as a lowercase clause
  * @param unreadable the journals and folders that cannot be read
  * @param cleanedUp the running teams that no wait shows, because a cleanup has removed their phases
+ * @param applicants the agents that have waited too long for a team that is not running
  */
 public record Standstill(
     Optional<String> unwritable,
@@ -22,14 +23,16 @@ public record Standstill(
     List<StuckAgent> agents,
     List<QuietTeam> teams,
     List<QuietProgram> programs,
-    List<Team> cleanedUp) {
+    List<Team> cleanedUp,
+    List<StrandedApplicant> applicants) {
 
   public static final Standstill NONE =
-      new Standstill(Optional.empty(), List.of(), List.of(), List.of(), List.of(), List.of());
+      new Standstill(
+          Optional.empty(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
   public static Standstill ofUnwritable(String obstacle) {
     return new Standstill(
-        Optional.of(obstacle), List.of(), List.of(), List.of(), List.of(), List.of());
+        Optional.of(obstacle), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
   }
 
   /** Leaves out the agents that one of some open waits is missing, whose causes describe them. */
@@ -40,7 +43,47 @@ public record Standstill(
         .forEach(
             it -> it.cause().agents().forEach(id -> named.add(ScopedName.ofAgent(id, it.scope()))));
     List<StuckAgent> others = agents.stream().filter(it -> !named.contains(it.name())).toList();
-    return new Standstill(unwritable, unreadable, others, teams, programs, cleanedUp);
+    return new Standstill(unwritable, unreadable, others, teams, programs, cleanedUp, applicants);
+  }
+
+  /** Leaves out the applicants that a verdict does not report. */
+  public Standstill reportedIn(Health health) {
+    List<StrandedApplicant> reported =
+        applicants.stream().filter(it -> health.problems().stream().anyMatch(it::is)).toList();
+    return new Standstill(unwritable, unreadable, agents, teams, programs, cleanedUp, reported);
+  }
+
+  /**
+   * An agent that has been waiting to join a team as a guest for longer than its own timeout, and
+   * whose team is not running (SP-27).
+   *
+   * @param since when it applied, {@linkplain Sleeps skipping the sleep}
+   * @param members the team's named members and guests; empty if no team has arrived at the phases
+   * @param teamEndedAt when the last of those members was seen, if that is known
+   */
+  public record StrandedApplicant(
+      ScopedName name,
+      Scope worksIn,
+      List<String> phases,
+      Instant since,
+      Set<String> members,
+      Optional<Instant> teamEndedAt) {
+
+    /** Returns the words that follow its name. */
+    public String message(Instant now) {
+      return "has been waiting for %s to join the phases %s as a guest, but %s"
+          .formatted(
+              Phrases.since(since, now),
+              Phrases.some(phases),
+              members.isEmpty()
+                  ? "no team has arrived at those phases"
+                  : "no member of the team of " + Phrases.some(members) + " is running");
+    }
+
+    private boolean is(HealthProblem problem) {
+      return problem.type() == HealthProblem.Type.STUCK
+          && new ScopedName(problem.id(), problem.scope()).equals(name);
+    }
   }
 
   /**

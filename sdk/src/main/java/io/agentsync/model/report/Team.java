@@ -5,6 +5,7 @@ import io.agentsync.model.Names;
 import io.agentsync.model.report.PhaseStatus.Takeover;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A team that goes through the same phases again and again (SP-23). The store has one journal for
@@ -22,6 +24,8 @@ import java.util.stream.IntStream;
  * @param phases the IDs of its sync points, in order; they identify the team within its scope
  * @param members the named members of its latest attempt, sorted; empty if there has been none
  * @param guests the further members of its current phase, sorted (SP-27)
+ * @param applicants the running agents that are waiting to become guests, if the report has looked
+ *     for them
  * @param position the first phase that it has not completed
  * @param phaseStart when the phase before that completed, if the store still knows
  * @param waitingSince when the first member finished the current phase, across all attempts
@@ -37,6 +41,7 @@ public record Team(
     List<String> phases,
     Set<String> members,
     Set<String> guests,
+    Set<String> applicants,
     PhasePosition position,
     Optional<Moment> phaseStart,
     Optional<Instant> waitingSince,
@@ -54,7 +59,7 @@ public record Team(
   /** Returns the team whose phase an agent works on: the largest one, if it is also in a subset. */
   public static Optional<Team> ofMember(ScopedName agent, List<Team> teams) {
     return teams.stream()
-        .filter(it -> it.members.contains(agent.id()))
+        .filter(it -> it.includes(agent.id()))
         .filter(it -> ScopedName.ofAgent(agent.id(), it.scope).equals(agent))
         .max(Comparator.comparing(Team::running).thenComparing(it -> it.members.size()));
   }
@@ -99,6 +104,7 @@ public record Team(
         // A member that is too old for guests opens a generation without saying who they are.
         Names.sorted(members.stream().filter(it -> !guests.contains(it)).toList()),
         guests,
+        Set.of(),
         position,
         previous.flatMap(PhaseStatus::completion),
         current.flatMap(PhaseStatus::waitingSince),
@@ -145,6 +151,22 @@ public record Team(
     return phaseStart.map(Moment::wall);
   }
 
+  /** Returns whether an agent is a named member or a guest. */
+  public boolean includes(String agent) {
+    return members.contains(agent) || guests.contains(agent);
+  }
+
+  /** Returns the named members and the guests, sorted. */
+  public Set<String> everyone() {
+    return Names.sorted(Stream.concat(members.stream(), guests.stream()).toList());
+  }
+
+  /** Returns the same team with applicants. A new guest may not know yet that it is admitted. */
+  public Team withApplicants(Collection<String> agents) {
+    return with(
+        running, failed, Names.sorted(agents.stream().filter(it -> !includes(it)).toList()));
+  }
+
   /** Returns whether the team has members, and none of them is in a list. */
   public boolean isStrangerTo(Set<String> list) {
     return !members.isEmpty() && Collections.disjoint(members, list);
@@ -164,7 +186,7 @@ public record Team(
 
   /** Returns the same team, of which no member is running. */
   public Team stopped() {
-    return with(false, failed);
+    return with(false, failed, applicants);
   }
 
   /** Returns the same team, which knows its members among the agents in trouble. */
@@ -179,8 +201,9 @@ public record Team(
                             && it.endedAt().isPresent()
                             && it.concern() != AgentTrouble.Concern.NONE)
                 .map(AgentTrouble::id)
-                .filter(members::contains)
-                .toList()));
+                .filter(this::includes)
+                .toList()),
+        applicants);
   }
 
   /**
@@ -190,12 +213,13 @@ public record Team(
     return !failed.isEmpty() && waitingSince.isEmpty();
   }
 
-  private Team with(boolean isRunning, Set<String> crashed) {
+  private Team with(boolean isRunning, Set<String> crashed, Set<String> applying) {
     return new Team(
         scope,
         phases,
         members,
         guests,
+        applying,
         position,
         phaseStart,
         waitingSince,

@@ -42,9 +42,10 @@ final class DeadTeams {
   }
 
   private static String advice(WaitStatus point) {
-    return "Restart the whole team%s, because every member is dead: %s."
+    return "Restart the whole team%s, because every %smember is dead: %s."
         .formatted(
             point.scope().run().map(it -> " of " + point.scope().noun() + " " + it).orElse(""),
+            point.team().filter(it -> !it.guests().isEmpty()).isPresent() ? "named " : "",
             Phrases.some(members(point)));
   }
 

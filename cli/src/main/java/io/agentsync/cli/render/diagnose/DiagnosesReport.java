@@ -67,7 +67,7 @@ public record DiagnosesReport(
   public DiagnosesReport {
     DeadPrograms dead = new DeadPrograms(diagnoses.stream().map(WaitDiagnosis::point).toList());
     List<Explanation> shown = causes;
-    standstill = standstill.besides(causes);
+    standstill = standstill.besides(causes).reportedIn(health);
     failedAgents =
         failedAgents.stream()
             .filter(

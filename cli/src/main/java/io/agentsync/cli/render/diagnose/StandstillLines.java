@@ -7,6 +7,7 @@ import io.agentsync.cli.text.Tone;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Standstill;
 import io.agentsync.model.report.Standstill.QuietTeam;
+import io.agentsync.model.report.Standstill.StrandedApplicant;
 import io.agentsync.model.report.Standstill.StuckAgent;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.UnwritableStore;
@@ -41,7 +42,10 @@ record StandstillLines(Standstill found, Instant now) {
   }
 
   boolean isEmpty() {
-    return found.programs().isEmpty() && found.teams().isEmpty() && found.agents().isEmpty();
+    return found.programs().isEmpty()
+        && found.teams().isEmpty()
+        && found.agents().isEmpty()
+        && found.applicants().isEmpty();
   }
 
   List<String> lines(boolean all, TextStyle style) {
@@ -49,6 +53,7 @@ record StandstillLines(Standstill found, Instant now) {
     List<StuckAgent> agents = new ArrayList<>(found.agents());
     agents.sort(Comparator.comparing(it -> it.overdueSince().orElse(Instant.MIN)));
     agents.stream().filter(StuckAgent::isDeadlocked).forEach(it -> paragraphs.add(of(it, style)));
+    found.applicants().forEach(it -> paragraphs.add(of(it, style)));
     found.teams().forEach(it -> paragraphs.add(of(it, style)));
     agents.stream().filter(it -> !it.isDeadlocked()).forEach(it -> paragraphs.add(of(it, style)));
 
@@ -70,6 +75,17 @@ record StandstillLines(Standstill found, Instant now) {
         TeamLines.adviceOnDownMembers(quiet)
             .map(it -> it + adviceOnOthers(quiet))
             .orElse("If the members are stuck, remove what is blocking them, or restart them."),
+        style);
+  }
+
+  private List<String> of(StrandedApplicant applicant, TextStyle style) {
+    return paragraph(
+        style.paint(
+            Tone.WAITING,
+            Text.of("! ", applicant.name().asAgent(), ": ", Text.quote(applicant.message(now)))),
+        applicant.members().isEmpty()
+            ? "Start the team. If it is running, restart the guest with the team's phases, job and store."
+            : "Start the team. If it has finished, stop the guest.",
         style);
   }
 

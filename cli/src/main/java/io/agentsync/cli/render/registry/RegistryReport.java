@@ -111,7 +111,8 @@ public record RegistryReport(
                         it.canceled(),
                         it.scope(),
                         it.stopped(),
-                        it.together()))
+                        it.together(),
+                        it.application()))
             .toList(),
         progress,
         staleAfter,
@@ -135,7 +136,8 @@ public record RegistryReport(
                         it.canceled(),
                         it.worksIn(),
                         it.stopped(),
-                        it.together()))
+                        it.together(),
+                        it.application()))
             .sorted(PROBLEMS_FIRST)
             .toList();
   }
@@ -454,6 +456,9 @@ public record RegistryReport(
     if (halted && agent.info().status() == AgentStatus.ACTIVE) {
       // That is only what it last reported.
       return Table.cell("-");
+    }
+    if (agent.application().isPresent()) {
+      return Table.cell("applying as a guest");
     }
     Tone tone = agent.info().status() == AgentStatus.ERROR ? Tone.BAD : Tone.PLAIN;
     return Table.cell(

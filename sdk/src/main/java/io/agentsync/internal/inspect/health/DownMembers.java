@@ -11,7 +11,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 
-/** Finds the members whose stop or death is on record, and that their team may still need. */
+/**
+ * Finds the named members whose stop or death is on record, and that their team may still need. It
+ * can do without a guest.
+ */
 record DownMembers(Examination read, List<WaitStatus> waits) {
 
   List<JobAgent> of(Team team, Set<String> running) {

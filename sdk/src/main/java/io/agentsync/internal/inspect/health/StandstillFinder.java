@@ -14,23 +14,29 @@ import io.agentsync.model.Names;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.report.Activities;
 import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.GuestApplication;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.report.Standstill.QuietTeam;
+import io.agentsync.model.report.Standstill.StrandedApplicant;
 import io.agentsync.model.report.Standstill.StuckAgent;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Finds the running agents and the teams that make no progress while nobody is waiting for them. An
@@ -38,6 +44,7 @@ import java.util.function.Function;
  */
 final class StandstillFinder {
 
+  private final Examination read;
   private final Instant now;
   private final Silence silence;
   private final Sleeps sincePhasesBegan;
@@ -54,6 +61,7 @@ final class StandstillFinder {
       List<WaitStatus> waits,
       List<Team> cleanedUp,
       Instant now) {
+    this.read = read;
     this.now = now;
     this.waits = waits;
     this.downMembers = new DownMembers(read, waits);
@@ -135,6 +143,63 @@ final class StandstillFinder {
             .flatMap(Team::phaseBegan)
             .filter(time::isBefore)
             .isPresent();
+  }
+
+  /** Returns the applicants that are past their own timeouts, and whose teams are not running. */
+  List<StrandedApplicant> applicants() {
+    Map<Scope, List<Team>> cleanedUp = new HashMap<>();
+    List<StrandedApplicant> stranded = new ArrayList<>();
+    for (AgentEntry agent : running) {
+      GuestApplication application = agent.application().orElse(null);
+      if (application == null) {
+        continue;
+      }
+      Instant since =
+          read.sleepsSince(List.of(application.since())).skipSince(application.since().wall());
+      if (Duration.between(since, now).compareTo(application.timeout()) < 0) {
+        continue;
+      }
+      Scope scope = agent.worksIn();
+      List<String> phases = application.phases();
+      Set<String> members =
+          among(teams, scope, phases)
+              .or(
+                  () ->
+                      among(
+                          cleanedUp.computeIfAbsent(scope, it -> read.cleanedUpTeams(it, waits)),
+                          scope,
+                          phases))
+              .map(Team::everyone)
+              .orElse(Set.of());
+      if (!mayBeRunning(members, scope, phases)) {
+        stranded.add(
+            new StrandedApplicant(
+                agent.name(), scope, phases, since, members, lastSign(members, scope)));
+      }
+    }
+    return stranded;
+  }
+
+  private static Optional<Team> among(List<Team> teams, Scope scope, List<String> phases) {
+    return teams.stream()
+        .filter(it -> it.scope().equals(scope) && it.phases().equals(phases))
+        .findFirst();
+  }
+
+  /** Until a team's first arrival, the store knows its phases, but not who its members are. */
+  private boolean mayBeRunning(Set<String> members, Scope scope, List<String> phases) {
+    Stream<AgentEntry> here = running.stream().filter(it -> it.worksIn().equals(scope));
+    return members.isEmpty()
+        ? here.anyMatch(it -> it.application().isEmpty()) && read.isPhase(scope, phases.get(0))
+        : here.anyMatch(it -> members.contains(it.name().id()));
+  }
+
+  private Optional<Instant> lastSign(Set<String> members, Scope scope) {
+    return read
+        .withHistories(members.stream().map(it -> ScopedName.ofAgent(it, scope)).toList())
+        .stream()
+        .map(JobAgent::lastSign)
+        .max(Comparator.naturalOrder());
   }
 
   /** A member that is also in a subset counts for its whole team only. */

@@ -271,7 +271,13 @@ public final class StoreSurveyor {
               .distinct()
               .toList();
       return new Standstill(
-          writeObstacle.get(), unreadable, finder.agents(), finder.teams(), quiet, cleanedUp);
+          writeObstacle.get(),
+          unreadable,
+          finder.agents(),
+          finder.teams(),
+          quiet,
+          cleanedUp,
+          finder.applicants());
     }
 
     /** A job is cleaned up only as a whole, and never while one of its agents is running. */
@@ -289,7 +295,7 @@ public final class StoreSurveyor {
       running.forEach(
           (scope, names) ->
               examination.cleanedUpTeams(scope, waits).stream()
-                  .filter(it -> !Collections.disjoint(it.members(), names))
+                  .filter(it -> !Collections.disjoint(it.everyone(), names))
                   .forEach(teams::add));
       return teams;
     }
