@@ -9,6 +9,10 @@ import io.agentsync.cli.testing.Tool;
 import io.agentsync.internal.follow.ActivityJournals;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.syncpoint.GuestList;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
@@ -23,6 +27,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -66,6 +71,7 @@ final class Site implements AutoCloseable {
 
   private SiteAgent.Kind kind = SiteAgent.Kind.CLASSES;
   private boolean hasPhases = true;
+  private boolean hasHadGuests;
   private Scope scope = Scope.NONE;
   private AgentSynchronizer view;
 
@@ -134,7 +140,9 @@ final class Site implements AutoCloseable {
 
   private void play(String name, String action, String argument) throws Exception {
     switch (action) {
-      case "starts" -> start(name);
+      case "starts" -> start(name, List.of());
+      case "applies" -> start(name, argument.isEmpty() ? PHASES : List.of(argument.split(",", -1)));
+      case "leaves" -> agent(name).phases().leave();
       case "arrives" -> agent(name).arrive();
       case "returns" -> agent(name).finish();
       case "stops" -> agent(name).stop();
@@ -157,9 +165,12 @@ final class Site implements AutoCloseable {
     return Objects.requireNonNull(running.get(name), name);
   }
 
-  private void start(String name) {
+  private void start(String name, List<String> guestAt) {
+    hasHadGuests |= !guestAt.isEmpty();
     running.put(
-        name, new SiteAgent(name, kind, hasPhases && TEAM.contains(name), scope, time, this::open));
+        name,
+        new SiteAgent(
+            name, kind, hasPhases && TEAM.contains(name), guestAt, scope, time, this::open));
   }
 
   static String payload(String member, String phase, long round) {
@@ -227,9 +238,40 @@ final class Site implements AutoCloseable {
   /** Lets the team complete its phase. */
   private void work() throws Exception {
     List<String> waiting = waiting();
-    TEAM.stream().filter(it -> !waiting.contains(it)).forEach(it -> agent(it).arrive());
-    SituationMaker.until("the phase has completed", () -> waiting().isEmpty());
+    // List the guests first, because the arrivals may admit further ones.
+    List<String> members = new ArrayList<>(TEAM);
+    running.keySet().stream().filter(it -> agent(it).isGuest()).forEach(members::add);
+    members.stream().filter(it -> !waiting.contains(it)).forEach(it -> agent(it).arrive());
+    SituationMaker.until(
+        "the phase has completed",
+        () -> {
+          if (hasHadGuests && lacksEndedGuest()) {
+            catchUp();
+          }
+          return waiting().isEmpty();
+        });
     progressing.clear();
+  }
+
+  private boolean lacksEndedGuest() {
+    return openWait().filter(it -> !running.keySet().containsAll(it.missing())).isPresent();
+  }
+
+  /** An applicant polls in real time. Returns whether it has done all that it can for now. */
+  private boolean hasCaughtUp(String applicant) {
+    List<String> phases = agent(applicant).guestAt();
+    try (JournalStore files = Engines.open(store.toString(), Durability.PROCESS)) {
+      SyncPoint last =
+          new SyncPointReader(files)
+              .read(SyncSpaces.syncPoints(scope).journal(phases.get(phases.size() - 1)))
+              .map(JournalReader.Reading::state)
+              .orElseGet(SyncPoint::new);
+      GuestList guestList = last.phaseState().guestList();
+      return view.admin().reports().agents().agents().stream()
+              .anyMatch(it -> it.name().id().equals(applicant) && it.application().isPresent())
+          && !guestList.guests().contains(applicant)
+          && (last.newest().isEmpty() || guestList.applicants().containsKey(applicant));
+    }
   }
 
   /** Waits until each agent is idle, has ended, or is waiting in an open attempt. */
@@ -246,6 +288,12 @@ final class Site implements AutoCloseable {
           return busy.isEmpty()
               || openWait().filter(it -> it.arrived().containsAll(busy)).isPresent();
         });
+    for (String name : running.keySet()) {
+      SiteAgent it = agent(name);
+      SituationMaker.until(
+          "the applicant has caught up",
+          () -> !it.isRunning() || !it.isApplicant() || hasCaughtUp(name));
+    }
     running.values().removeIf(it -> !it.isRunning());
     progressing.retainAll(running.keySet());
   }

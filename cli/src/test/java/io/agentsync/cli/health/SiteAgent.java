@@ -19,6 +19,7 @@ import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.Scope;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -56,6 +57,7 @@ final class SiteAgent {
   private final String name;
   private final Kind kind;
   private final boolean isMember;
+  private final List<String> guestAt;
   private final TimeSource time;
   private final StopSignal signal;
   private final AtomicBoolean killed = new AtomicBoolean();
@@ -70,6 +72,7 @@ final class SiteAgent {
   private volatile @Nullable Phases phases;
   private volatile @Nullable CommandRegistration exec;
   private volatile @Nullable Exception unexpected;
+  private volatile boolean hasStarted;
   private volatile boolean ending;
   private BiConsumer<String, Duration> announce = (action, expected) -> {};
   private Consumer<String> report = action -> {};
@@ -77,18 +80,21 @@ final class SiteAgent {
   /**
    * Starts an agent.
    *
+   * @param guestAt the phases to join as a guest; empty for any other agent
    * @param store opens the store, given whether the process has been killed
    */
   SiteAgent(
       String name,
       Kind kind,
       boolean isMember,
+      List<String> guestAt,
       Scope scope,
       TimeSource time,
       Function<AtomicBoolean, AgentSynchronizer> store) {
     this.name = name;
     this.kind = kind;
-    this.isMember = isMember;
+    this.isMember = isMember || !guestAt.isEmpty();
+    this.guestAt = guestAt;
     this.time = time;
     this.signal = new StopSignal(time);
     this.root = store.apply(killed);
@@ -116,7 +122,9 @@ final class SiteAgent {
   private void runBlock(Agent me) throws Exception {
     announce = me::doing;
     report = me::doing;
-    if (isMember) {
+    if (!guestAt.isEmpty()) {
+      enter(me.joinPhasesAsGuest(guestAt.toArray(String[]::new)));
+    } else if (isMember) {
       enter(me.joinPhases(Set.copyOf(Site.TEAM), Site.PHASES.toArray(String[]::new)));
     }
     followOrders();
@@ -137,7 +145,9 @@ final class SiteAgent {
     protected Map<String, Object> run() throws Exception {
       announce = this::reportDoing;
       report = this::reportDoing;
-      if (isMember) {
+      if (!guestAt.isEmpty()) {
+        enter(joinPhasesAsGuest(guestAt.toArray(String[]::new)));
+      } else if (isMember) {
         enter(joinPhases(Set.copyOf(Site.TEAM), Site.PHASES.toArray(String[]::new)));
       }
       followOrders();
@@ -198,8 +208,12 @@ final class SiteAgent {
 
   private void followOrders() throws Exception {
     unfinished.decrementAndGet();
+    hasStarted = true;
     for (Order next = orders.take(); next != RETURN; next = orders.take()) {
       next.run();
+      if (isGuest() && !phases().members().contains(name)) {
+        return;
+      }
       unfinished.decrementAndGet();
     }
   }
@@ -309,7 +323,19 @@ final class SiteAgent {
   }
 
   boolean isBusy() {
-    return isRunning() && unfinished.get() > 0;
+    return isRunning() && !isApplicant() && unfinished.get() > 0;
+  }
+
+  boolean isApplicant() {
+    return !guestAt.isEmpty() && !hasStarted;
+  }
+
+  boolean isGuest() {
+    return !guestAt.isEmpty() && hasStarted;
+  }
+
+  List<String> guestAt() {
+    return guestAt;
   }
 
   /** Lets the agent check its wait, and returns whether it is still waiting. */

@@ -43,7 +43,8 @@ import org.junit.jupiter.api.io.TempDir;
  * </ol>
  *
  * <p>{@link Mailbox} has the rules for mails. Stories of a second kind are about a scheduled job
- * that fails now and then, and {@link JobMailbox} has their rules.
+ * that fails now and then, and {@link JobMailbox} has their rules. Those of a third kind are about
+ * guests, and {@link GuestStory} has theirs.
  *
  * <p>The first failing story is shrunk, and printed as a situation for {@code
  * health-situations.txt}. To repeat one story, pass its seed, and {@code -Dagentsync.stories=1}.
@@ -68,6 +69,27 @@ class StoriesTest {
   @Test
   void theMailsFollowAJobThatFailsNowAndThen() throws Exception {
     playAll(jobStories(STORIES), seed -> violation(JobStory.of(seed)), this::shrunkJobStory);
+  }
+
+  @Test
+  void guestsComeAndGo() throws Exception {
+    playAll(
+        (STORIES + 4) / 5,
+        this::violationWithGuests,
+        (seed, found) ->
+            new AssertionError("\n= the story of seed " + seed + ": " + found.getMessage(), found));
+  }
+
+  private Optional<Violation> violationWithGuests(long seed) {
+    GuestStory story = null;
+    try {
+      story = new GuestStory(seed, Files.createTempDirectory(directory, ""));
+      story.play();
+      return Optional.empty();
+    } catch (Exception | AssertionError e) {
+      return Optional.of(
+          asViolation(new AssertionError("\n%s; look\n\n%s".formatted(story, e), e)));
+    }
   }
 
   /** In this story, a failed agent is cleaned up and restarted, and waits for a stopped one. */

@@ -1,8 +1,11 @@
 package io.agentsync.cli.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.Phases;
+import io.agentsync.SynchronizedAgent;
+import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.ManualTime;
 import io.agentsync.model.text.Scope;
@@ -12,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -108,6 +112,107 @@ class TeamRoundsTest {
 
     assertThat(run("explain --job=j").out()).isEqualTo(story);
     assertThat(run("jobs -o plain").out()).isEqualTo(jobs);
+  }
+
+  @Test
+  void aRoundInWhichTheGuestsChangedIsNeverFolded() throws Exception {
+    play("in job j; all starts; work; work; ann,bob applies" + "; work".repeat(14));
+    play("ann leaves; work; bob stops" + "; work".repeat(25));
+
+    assertThat(run("explain --job=j").lines())
+        .hasSizeLessThan(25)
+        .containsSubsequence(
+            "Round 3: ann and bob joined as guests", "Round 9: ann left; bob was dropped");
+    assertThat(run("explain --job=j -o html").out().replaceAll("(?s)<details.*?</details>", ""))
+        .contains("Round 3: ann and bob joined as guests", "Round 9: ann left; bob was dropped")
+        .doesNotContain("Round 4");
+    assertThat(run("explain collect --job=j").out().replaceAll("\\s+", " "))
+        .containsSubsequence(
+            "ann and bob joined as guests",
+            "ann left",
+            "bob had left or been dropped",
+            "... generations");
+    assertThat(run("explain publish --job=j -o html").out())
+        .contains("ann and bob were admitted as guests", "bob was dropped");
+  }
+
+  @Test
+  void aRoundInWhichTheListChangedIsNeverFolded() throws Exception {
+    writeWith("writer", "writer", 10);
+    CompletableFuture<Void> editor =
+        CompletableFuture.runAsync(() -> writeWith("editor", "writer", 20));
+    SituationMaker.until("the editor is waiting", () -> run("list").out().contains("SYNCING"));
+    writeWith("writer", "editor", 20);
+    editor.get();
+    CompletableFuture<Void> alone =
+        CompletableFuture.runAsync(() -> writeWith("writer", "writer", 40));
+    SituationMaker.until(
+        "the writer has finished",
+        () -> {
+          site.time.advance(Duration.ofSeconds(1));
+          return alone.isDone();
+        });
+
+    assertThat(run("explain --job=j").lines())
+        .contains(
+            "Round 11: editor joined the team's list", "Round 21: editor left the team's list");
+    assertThat(run("explain draft --job=j").out().replaceAll("\\s+", " "))
+        .containsSubsequence(
+            "generations 1 to 10", "editor joined", "generations 12 to 20", "editor left");
+  }
+
+  private void writeWith(String agent, String other, int lastRound) {
+    try {
+      site.operator
+          .in(Scope.ofJob("j"))
+          .agent(agent)
+          .run(
+              me -> {
+                Phases phases = me.joinPhases(Set.of(other), "draft");
+                while (phases.round() <= lastRound) {
+                  phases.advance();
+                }
+              });
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  @Test
+  void aNewcomerWithALongerListIsToldBothWays() throws Exception {
+    play("all starts; work; work; ann applies; work; work; crawler arrives");
+
+    SynchronizedAgent newcomer =
+        new SynchronizedAgent("dan", site.operator) {
+          @Override
+          protected boolean validateConfig() {
+            return true;
+          }
+
+          @Override
+          protected Map<String, Object> run() throws InterruptedException {
+            joinPhases(Set.copyOf(Site.TEAM), "collect", "publish").advance();
+            return Map.of();
+          }
+        };
+
+    assertThatThrownBy(newcomer::execute)
+        .hasMessageContainingAll(
+            "start dan with --guest", "joinPhasesAsGuest", "stop the whole team")
+        .hasMessageNotContaining("ann");
+    assertThat(run("diagnose collect").out().replaceAll("\\s+", " "))
+        .contains("dan expected {crawler, dan, publisher, scorer}", "start dan with --guest");
+    play("work; work; work");
+    assertThat(run("diagnose").out().replaceAll("\\s+", " "))
+        .contains("--guest or joinPhasesAsGuest", "stop the whole team");
+  }
+
+  @Test
+  void excusingAGuestSaysThatItIsDropped() throws Exception {
+    play("all starts; work; work; ann applies; work; work; all arrives");
+
+    assertThat(run("excuse collect ann --dry-run").out().replaceAll("\\s+", " "))
+        .contains("That would drop the guest ann from the team");
   }
 
   private void writeAlone(int rounds, Object payload) throws Exception {

@@ -139,6 +139,7 @@ public final class SituationMaker implements AutoCloseable {
               step, synchronizer.registry().getAgent(step.word(1)).orElseThrow(), store, clock);
       case "damage" -> append(step, "garbage");
       case "timeout" -> append(step, timeoutRecord(step));
+      case "member" -> append(step, memberRecord(step));
       case "sync", "gather" -> call(step);
       case "wait" -> watch(step);
       case "!" -> run(false, step.arguments());
@@ -384,8 +385,25 @@ public final class SituationMaker implements AutoCloseable {
     }
   }
 
+  private String firstArrival(SituationStep step) throws IOException {
+    return JsonMapper.shared().readTree(arrivals(step).get(0)).get("op").asString();
+  }
+
+  /** A real member would repeat its wait forever, so only its arrival is written. */
+  private String memberRecord(SituationStep step) throws IOException {
+    return """
+        {"kind":"arrive","op":"member-%2$s","generation":1,"agent":"%2$s","like":"%3$s",\
+        "member":{"phases":["%1$s","next"],"guests":["%4$s"]},"at":"%5$s"}"""
+        .formatted(
+            step.word(1),
+            step.word(2),
+            firstArrival(step),
+            step.word(3).replace(",", "\",\""),
+            now().wall());
+  }
+
   private String timeoutRecord(SituationStep step) throws IOException {
-    String first = JsonMapper.shared().readTree(arrivals(step).get(0)).get("op").asString();
+    String first = firstArrival(step);
     return """
         {"kind":"timeout","op":"end","generation":1,"nonce":"%s","deadline":"spec:%s",\
         "cause":%s,"at":"%s"}"""
