@@ -103,8 +103,13 @@ final class PhaseGuests {
         waiting.put(applicant, Math.min(rounds + 1, GuestList.ENOUGH_ROUNDS));
       }
     }
-    Set<String> tooOld = new TreeSet<>(answers.keySet());
-    tooOld.removeIf(it -> waiting.isEmpty() || answers.get(it).isPresent());
+    Set<String> tooOld = new TreeSet<>();
+    answers.forEach(
+        (member, answer) -> {
+          if (answer.isEmpty() && !waiting.isEmpty()) {
+            tooOld.add(member);
+          }
+        });
     Duration ofNamed = timeout.orElse(barrier.spec().timeout());
     return new GuestList(
         next, guests, next.isEmpty() ? Optional.empty() : Optional.of(ofNamed), waiting, tooOld);
