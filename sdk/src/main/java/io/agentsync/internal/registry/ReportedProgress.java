@@ -37,7 +37,11 @@ public record ReportedProgress(
   ReportedProgress after(StatusChange change) {
     Moment now = change.at();
     long millis = now.wall().toEpochMilli() - Sleeps.skip(lastReport, now).toEpochMilli();
-    Duration step = Duration.ofMillis(Math.min(millis, LONGEST_STEP.toMillis()));
+    // An applicant is waiting, so that time says nothing about how long its work takes.
+    Duration step =
+        application.isPresent()
+            ? Duration.ZERO
+            : Duration.ofMillis(Math.min(millis, LONGEST_STEP.toMillis()));
     return new ReportedProgress(
         now,
         change.action().isPresent() ? now : lastAction,

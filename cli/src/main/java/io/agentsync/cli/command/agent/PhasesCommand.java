@@ -124,7 +124,7 @@ public final class PhasesCommand extends Subcommand<Integer> {
     String name = Names.require("agent ID", call.agent(agent));
     if (others.isEmpty() && !guest) {
       throw CommandException.usage(
-          "phases needs --with, which names the other members, or --guest, which joins a team without a list");
+          "phases needs --with, which names the other members on the team's list, or --guest, which joins a running team without changing its list");
     }
     if (!others.isEmpty() && guest) {
       throw CommandException.usage(

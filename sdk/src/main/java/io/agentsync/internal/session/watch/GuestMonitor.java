@@ -197,7 +197,7 @@ final class GuestMonitor {
 
   private AgentSyncException teamEnded(PhaseAttempt attempt) {
     return new AgentSyncException(
-        "The team has ended, because %s finished, so its guests cannot complete %s in round %d. Give the guests the same stop condition as the named members."
+        "The team has ended, because %s finished, so its guests cannot complete %s in round %d. Give the guests the same stop condition as the named members (with phases, the same --until)."
             .formatted(
                 Phrases.list(NameOrder.sorted(attempt.named()), "has", "have"),
                 scope.inLog(name.id()),
