@@ -55,11 +55,13 @@ import java.util.Set;
  * #members}:
  *
  * <pre>{@code
- * Phases phases = me.joinPhasesAsGuest("collect", "process");
- * while (phases.members().contains(me.name())) {
- *   work(phases.current(), phases.members());
- *   phases.advance(); // Any thread may have called phases.leave().
- * }
+ * sync.agent("helper").run(me -> {
+ *   Phases phases = me.joinPhasesAsGuest("collect", "process");
+ *   while (phases.members().contains(me.name())) {
+ *     workOnShare(phases.current(), phases.members());
+ *     phases.advance(); // Any thread may have called phases.leave().
+ *   }
+ * });
  * }</pre>
  *
  * <p>A guest that is killed or fails has 15 seconds to come back, once in each phase. After that,

@@ -41,6 +41,7 @@ class JavadocSamplesTest {
         java.io.BufferedReader stream;
         native boolean approved(Optional<SyncResult> review);
         native String work(String phase);
+        native void workOnShare(String phase, Set<String> members);
       """;
 
   @Test

@@ -8,6 +8,7 @@ import io.agentsync.Agent;
 import io.agentsync.Contexts;
 import io.agentsync.Phases;
 import io.agentsync.SynchronizedAgent;
+import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.syncpoint.GuestList;
 import io.agentsync.internal.syncpoint.PhaseCount;
 import io.agentsync.model.InvalidRequestException;
@@ -244,6 +245,39 @@ class GuestsTest {
   }
 
   @Test
+  void sp27_aReportFromAnotherThreadKeepsTheApplication() throws Exception {
+    startTeam();
+    gus = apply("gus");
+
+    gus.agent.doing("warming up");
+
+    var context = Contexts.of(team.operator);
+    assertThat(new AgentReader(context.store(), team.processes.time, Scope.NONE).running("gus"))
+        .hasValueSatisfying(it -> assertThat(it.appliesTo(List.of("a", "b"))).isTrue());
+  }
+
+  @Test
+  void sp27_excusingAMemberThatIsTooOldAdmitsNobody() throws Exception {
+    startTeam();
+    gus = apply("gus");
+    var oldBob = team.processes.outside();
+    for (String phase : List.of("a", "b", "a", "b")) {
+      // To the journal, a plain call looks like a member that is too old for guests.
+      var unused = oldBob.joinOrCreateSyncPoint(phase, "bob", Set.of("ann", "bob"));
+      ann.advance().get();
+    }
+    for (String phase : List.of("a", "b")) {
+      Future<SyncResult> wait = ann.advance();
+      team.awaitArrival(phase, "ann");
+
+      team.operator.excuseAgent(phase, "bob", "away");
+      wait.get();
+    }
+
+    assertThat(membersOf(ann)).containsExactly("ann", "bob");
+  }
+
+  @Test
   void job05_anApplicantOfACanceledJobThrows() throws Exception {
     startTeam(Scope.ofJob("j"), TeamProcesses.TIMEOUT);
     gus = apply("gus");
@@ -465,6 +499,23 @@ class GuestsTest {
   }
 
   @Test
+  void sp27_aRestartedGuestThatIsAlreadyExcusedWaitsForTheNextRound() throws Exception {
+    admitGus();
+    gus.stop();
+    Future<SyncResult> wait = ann.advance();
+    team.awaitArrival("a", "ann");
+    waitSeconds(1, ann, "a");
+    team.await("a", it -> it.missing().equals(Set.of("bob")));
+
+    gus = apply("gus");
+    bob.advance().get();
+    wait.get();
+    team.pass(1, ann, bob);
+
+    assertThat(gus.phases().round()).isEqualTo(4);
+  }
+
+  @Test
   void sp27_theArrivalOfAKilledGuestCounts() throws Exception {
     admitGus();
     var unused = gus.advance();
@@ -612,6 +663,20 @@ class GuestsTest {
 
     assertThat(List.of(ofBob.get().arrived(), ofGuest.get().arrived()))
         .containsOnly(Set.of("ann", "bob", "gus"));
+  }
+
+  @Test
+  void sp27_aNamedMemberOutlastsAnAbortThatWasMeantForGuests() throws Exception {
+    admitGus();
+    Future<SyncResult> wait = bob.advance();
+    team.awaitArrival("a", "bob");
+    var context = Contexts.of(team.operator);
+    PhaseCount count = context.session().run(context.point("a"), new PhaseCount.Read("a", "ann"));
+
+    context.session().run(context.point("a"), count.open().orElseThrow().abort("another list"));
+    team.pass(1, ann, gus);
+
+    assertThat(wait.get().arrived()).containsExactly("ann", "bob", "gus");
   }
 
   @Test

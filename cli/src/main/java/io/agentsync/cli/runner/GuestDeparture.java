@@ -23,6 +23,7 @@ public final class GuestDeparture implements GuestListener {
   private boolean interrupted;
   private boolean announced;
   private boolean ended;
+  private volatile boolean named;
 
   GuestDeparture(Invocation call, String agent, BatchSignals signals) {
     this.call = call;
@@ -76,6 +77,7 @@ public final class GuestDeparture implements GuestListener {
       due.run();
       announce();
     } catch (InvalidRequestException isNamed) {
+      named = true;
       signals.received("TERM");
     }
   }
@@ -93,6 +95,11 @@ public final class GuestDeparture implements GuestListener {
   /** Returns whether SIGTERM has asked the agent to leave, and nothing has stopped it since. */
   public synchronized boolean isRequested() {
     return requested && signals.first().isEmpty();
+  }
+
+  /** Returns whether the request has found the agent to be a named member by now. */
+  public boolean hasBecomeNamed() {
+    return named;
   }
 
   /** Returns whether the request has reached the agent as a member. */

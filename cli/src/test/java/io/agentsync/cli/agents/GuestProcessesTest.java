@@ -265,7 +265,7 @@ class GuestProcessesTest {
     guest.toHandle().destroy();
 
     assertThat(guest.waitFor()).isEqualTo(143);
-    assertThat(said()).contains("g was stopped at x").doesNotContain("will leave");
+    assertThat(said()).contains("g was stopped at x", "--with").doesNotContain("will leave");
   }
 
   @Test

@@ -79,7 +79,7 @@ final class Applicant {
       Found admitted = retract().orElseThrow(() -> e);
       Thread.currentThread().interrupt();
       return admitted;
-    } catch (AgentSyncException e) {
+    } catch (RuntimeException e) {
       var unused = retract();
       throw e;
     }
@@ -97,7 +97,7 @@ final class Applicant {
         || team.guests().contains(agent)
         || team.members().contains(agent)) {
       Found found = finder.find();
-      if (found.team().guests().contains(agent)) {
+      if (isAwaited(found)) {
         return Optional.of(found);
       }
       requireNotNamed(agent, found.team());
@@ -105,6 +105,11 @@ final class Applicant {
     apply(last);
     explainWait(team, last.guestList());
     return Optional.empty();
+  }
+
+  /** A restarted guest that is already excused would work in vain, and then be dropped. */
+  private boolean isAwaited(Found found) {
+    return found.team().guests().contains(agent) && !found.current().isExcused();
   }
 
   static void requireSamePhases(TeamFinder finder, List<String> ofTeam) {
@@ -150,7 +155,7 @@ final class Applicant {
       // Without the application in the registration, no further member acknowledges it.
       report("stopped waiting to join the phases %s");
       if (append(Intent.RETRACTS, 0).guests().contains(agent)) {
-        return Optional.of(finder.find()).filter(it -> it.team().guests().contains(agent));
+        return Optional.of(finder.find()).filter(this::isAwaited);
       }
     } catch (AgentSyncException e) {
       LOG.debug("Agent {} could not retract its application.", agent, e);

@@ -164,7 +164,9 @@ public final class PhaseWaits {
             // Members that pause for longer than they wait could miss each other forever.
             retries.resetInterval();
           }
-          retries.after(reason(result, !retries.anyFailed()));
+          // The advice after an abort is to retry, which this loop does.
+          boolean withAdvice = !retries.anyFailed() && result.outcome() != SyncOutcome.ABORTED;
+          retries.after(reason(result, withAdvice));
         } catch (StoreException e) {
           retries.after(e);
         } catch (AgentSyncException e) {
@@ -176,10 +178,13 @@ public final class PhaseWaits {
     }
   }
 
-  /** A guest also outlasts the abort by which named members introduce another list (SP-27). */
+  /**
+   * A team with guests also outlasts the abort that makes way for another list (SP-27). It is meant
+   * for guests, but a named member may arrive just before it.
+   */
   private static boolean isRepeatedAfter(SyncResult failed, PhaseCall call) {
     return PhaseAttempt.isRepeatedAfter(failed.outcome())
-        || (call.membership().isOfGuest()
+        || (!call.membership().guests().isEmpty()
             && failed.outcome() == SyncOutcome.ABORTED
             && failed.actor().equals(Optional.of(End.BY_LIBRARY))
             && !failed.canceled());

@@ -10,6 +10,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Proposal;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Appends a status, a heartbeat or a deregistration to the journal of an agent. Returns the
@@ -75,14 +76,6 @@ public record UpdateAgent(
                 expected));
   }
 
-  /** Reports an action that begins or ends an application to a team (SP-27). */
-  public static UpdateAgent applying(String action, Optional<Application> application) {
-    return of(
-        (op, current, at) ->
-            change(op, current, AgentStatus.ACTIVE, Optional.of(action), current.proposal(), at)
-                .applying(application));
-  }
-
   /** Sets the status ERROR, with the error as the action. */
   public static UpdateAgent failed(String error, ErrorDetail detail) {
     return of(
@@ -145,6 +138,16 @@ public record UpdateAgent(
 
   private static UpdateAgent of(RecordFactory factory) {
     return new UpdateAgent(factory, Optional.empty(), Optional.empty(), "", Optional.empty());
+  }
+
+  /** Returns this operation, with a report that keeps up an application to a team (SP-27). */
+  public UpdateAgent keeping(Supplier<Optional<Application>> application) {
+    RecordFactory keeping =
+        (id, current, now) -> {
+          AgentRecord plain = factory.record(id, current, now);
+          return plain instanceof StatusChange it ? it.applying(application.get()) : plain;
+        };
+    return new UpdateAgent(keeping, holder, about, op, record);
   }
 
   /** Returns this operation with a fixed time, for a record that may be written much later. */

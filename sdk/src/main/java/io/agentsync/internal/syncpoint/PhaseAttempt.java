@@ -271,6 +271,12 @@ public final class PhaseAttempt {
     return barrier.end().filter(end -> !isRepeatedAfter(end.outcome())).isPresent();
   }
 
+  /** Returns whether the round will complete without waiting for an agent's work. */
+  boolean continuesWithout(String agent) {
+    return finishedWork(agent).isEmpty()
+        && lastingExcuses().stream().anyMatch(it -> it.agent().equals(agent));
+  }
+
   /** Returns the excuses from earlier attempts that this one has yet to be given. */
   public List<Excused> excusesToRepeat() {
     return earlierInThisWait().stream()

@@ -16,12 +16,14 @@ import java.util.Set;
  * What a member reads from the current journal of a phase in order to find its team (SP-23).
  *
  * @param finished the arrival by which the member has already finished its work for the next round
+ * @param isExcused whether that round will complete without the member's work
  * @param lastResult the result of the last completed round, if it is in this journal
  * @param newestEnded the number of the last generation that has ended; 0 if none has
  */
 public record PhaseCount(
     PhaseStatus status,
     Optional<Arrive> finished,
+    boolean isExcused,
     Optional<SyncResult> lastResult,
     long newestEnded,
     Optional<OpenAttempt> open,
@@ -48,6 +50,7 @@ public record PhaseCount(
                   .map(PhaseAttempt::status)
                   .orElseGet(() -> PhaseAttempt.statusAt(point.head().orElse(Head.FIRST))),
               newest.flatMap(it -> it.finishedWork(agent)),
+              newest.filter(it -> it.continuesWithout(agent)).isPresent(),
               point.oldOutcomes().lastResult(phase),
               point.oldOutcomes().newestEnded(),
               point.open().map(OpenAttempt::of),

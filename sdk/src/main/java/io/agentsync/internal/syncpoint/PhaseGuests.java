@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>A guest stays if it has arrived, and has not said that it is leaving.
- *   <li>An applicant is admitted if every named member that has arrived has acknowledged it.
+ *   <li>An applicant is admitted if every named member that has arrived has acknowledged it, and no
+ *       absent one is known to be too old for guests.
  * </ul>
  *
  * <p>To the barrier, a guest is a required agent like any other, so versions without guests reach
@@ -88,6 +89,7 @@ final class PhaseGuests {
     Map<String, Optional<Set<String>>> answers = answersToApplications();
     List<Set<String>> given = answers.values().stream().flatMap(Optional::stream).toList();
     Set<String> named = named();
+    Set<String> tooOld = tooOld(before, answers);
     Map<String, Integer> waiting = new LinkedHashMap<>();
     for (Map.Entry<String, Integer> application : before.applicants().entrySet()) {
       String applicant = application.getKey();
@@ -97,22 +99,35 @@ final class PhaseGuests {
       if (named.contains(applicant) || isGone) {
         continue;
       }
-      if (acknowledgments > 0 && acknowledgments == answers.size()) {
+      if (acknowledgments > 0 && acknowledgments == answers.size() && tooOld.isEmpty()) {
         next.add(applicant);
       } else {
         waiting.put(applicant, Math.min(rounds + 1, GuestList.ENOUGH_ROUNDS));
       }
     }
-    Set<String> tooOld = new TreeSet<>();
-    answers.forEach(
-        (member, answer) -> {
-          if (answer.isEmpty() && !waiting.isEmpty()) {
-            tooOld.add(member);
-          }
-        });
     Duration ofNamed = timeout.orElse(barrier.spec().timeout());
     return new GuestList(
-        next, guests, next.isEmpty() ? Optional.empty() : Optional.of(ofNamed), waiting, tooOld);
+        next,
+        guests,
+        next.isEmpty() ? Optional.empty() : Optional.of(ofNamed),
+        waiting,
+        waiting.isEmpty() ? Set.of() : tooOld);
+  }
+
+  /** A member that has proved to be too old stays so until it answers the applications. */
+  private Set<String> tooOld(GuestList before, Map<String, Optional<Set<String>>> answers) {
+    Set<String> tooOld = new TreeSet<>();
+    before.applicants().keySet().forEach(it -> tooOld.addAll(before.tooOldFor(it)));
+    tooOld.retainAll(named());
+    answers.forEach(
+        (member, answer) -> {
+          if (answer.isEmpty()) {
+            tooOld.add(member);
+          } else {
+            tooOld.remove(member);
+          }
+        });
+    return tooOld;
   }
 
   /** If an operator has excused all named members, the guests answer in their place. */

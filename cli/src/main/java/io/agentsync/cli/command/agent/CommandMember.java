@@ -109,12 +109,20 @@ final class CommandMember extends SynchronizedAgent implements GuestListener {
       if (!position.isEmpty()) {
         call.messages()
             .printNote(
-                "sync-diag: %s was stopped at %s. To %s, run the same command again."
-                    .formatted(getName(), position, settings.isGuest() ? "rejoin" : "continue"));
+                "sync-diag: %s was stopped at %s. %s".formatted(getName(), position, wayBack()));
         whenStopped.forEach(it -> call.messages().printNote(Text.of("  ", it)));
       }
       return ExitCode.afterSignal(signal.orElse("INT"));
     }
+  }
+
+  private String wayBack() {
+    if (!settings.isGuest()) {
+      return "To continue, run the same command again.";
+    }
+    return departure().hasBecomeNamed()
+        ? "It has become a named member, so restart it with --with and the team's list."
+        : "To rejoin, run the same command again.";
   }
 
   /** Registering under a named member's name would wait for that member, or hide its crash. */

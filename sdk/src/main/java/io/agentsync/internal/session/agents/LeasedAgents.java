@@ -46,6 +46,7 @@ public final class LeasedAgents {
   private final OwnRegistrations own;
   private final ActivityTracker activity;
   private final Set<JournalName> executed = ConcurrentHashMap.newKeySet();
+  private final Map<JournalName, Application> applications = new ConcurrentHashMap<>();
 
   LeasedAgents(
       JournalStore store,
@@ -136,6 +137,7 @@ public final class LeasedAgents {
   /** Allows another execution of an agent. */
   public void endLease(JournalName agent) {
     activity.stopSampling(agent);
+    applications.remove(agent);
     executed.remove(agent);
     heartbeats.setAutomatic(agent, false);
   }
@@ -143,14 +145,19 @@ public final class LeasedAgents {
   /** Updates an agent, if this session holds it. */
   public void updateIfHeld(
       JournalName agent, AgentStatus status, String action, Optional<Duration> expected) {
-    report(List.of(agent), Kind.REPORT, UpdateAgent.status(status, Optional.of(action), expected));
+    // Another thread may report what an applicant is doing, which must not end the application.
+    UpdateAgent update =
+        UpdateAgent.status(status, Optional.of(action), expected)
+            .keeping(() -> Optional.ofNullable(applications.get(agent)));
+    report(List.of(agent), Kind.REPORT, update);
     activity.beginStep(agent, expected.isPresent());
   }
 
   /** Reports the beginning or the end of an application, if this session holds the agent. */
   public void applyIfHeld(JournalName agent, String action, Optional<Application> application) {
-    report(List.of(agent), Kind.REPORT, UpdateAgent.applying(action, application));
-    activity.beginStep(agent, false);
+    application.ifPresentOrElse(
+        it -> applications.put(agent, it), () -> applications.remove(agent));
+    updateIfHeld(agent, AgentStatus.ACTIVE, action, Optional.empty());
   }
 
   /** Gives a status to many agents that this session holds, and that have not begun to work. */

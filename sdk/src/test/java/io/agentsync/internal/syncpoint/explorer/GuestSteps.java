@@ -230,7 +230,7 @@ final class GuestSteps {
       moveTo(place);
     } else if (!me.isGuest() && open != null && isLeftOver(open)) {
       me.doing = new Aborting(index, open, new Finding(Purpose.JOIN));
-    } else if (!me.isGuest() || team.guests().contains(me.name)) {
+    } else if (!me.isGuest() || (team.guests().contains(me.name) && !current.isExcused())) {
       join(place, current);
     } else if (finding.purpose() == Purpose.POLL && !team.members().contains(me.name)) {
       apply();
@@ -384,7 +384,7 @@ final class GuestSteps {
     } else if (result.outcome() == SyncOutcome.MISMATCH) {
       refuse(at, result);
     } else if (PhaseAttempt.isRepeatedAfter(result.outcome())
-        || (me.isGuest() && result.actor().equals(Optional.of(End.BY_LIBRARY)))) {
+        || (!at.guests().isEmpty() && result.actor().equals(Optional.of(End.BY_LIBRARY)))) {
       me.doing = calling(at, me.isGuest() ? result.required() : calling.awaited());
     } else if (me.joining) {
       // The call throws, and the program repeats it.
