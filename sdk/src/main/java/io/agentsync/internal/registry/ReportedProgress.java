@@ -35,6 +35,10 @@ public record ReportedProgress(
 
   /** Returns the progress after another report. A new status ends the expectation of a step. */
   ReportedProgress after(StatusChange change) {
+    if (application.isPresent() && application.equals(change.application())) {
+      // An applicant is still waiting, whatever another thread reports.
+      return this;
+    }
     Moment now = change.at();
     long millis = now.wall().toEpochMilli() - Sleeps.skip(lastReport, now).toEpochMilli();
     // An applicant is waiting, so that time says nothing about how long its work takes.

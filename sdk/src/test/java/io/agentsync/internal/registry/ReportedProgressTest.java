@@ -12,14 +12,23 @@ import org.junit.jupiter.api.Test;
 
 class ReportedProgressTest {
 
+  private static final Optional<Application> APPLICATION =
+      Optional.of(new Application(List.of("work"), Duration.ofMinutes(30)));
+
+  @Test
+  void aReportDuringAnApplicationKeepsItsStart() {
+    ReportedProgress waiting =
+        ReportedProgress.since(at(0))
+            .after(reportAt(2).applying(APPLICATION))
+            .after(reportAt(600).applying(APPLICATION));
+
+    assertThat(waiting.lastAction()).isEqualTo(at(2));
+  }
+
   @Test
   void theWaitForAdmissionToATeamIsNotAStep() {
-    Application application = new Application(List.of("work"), Duration.ofMinutes(30));
-
     ReportedProgress admitted =
-        ReportedProgress.since(at(0))
-            .after(reportAt(2).applying(Optional.of(application)))
-            .after(reportAt(600));
+        ReportedProgress.since(at(0)).after(reportAt(2).applying(APPLICATION)).after(reportAt(600));
 
     assertThat(admitted.longestStep()).isEqualTo(Duration.ofSeconds(2));
   }
