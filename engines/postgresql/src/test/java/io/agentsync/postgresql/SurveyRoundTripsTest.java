@@ -141,10 +141,11 @@ class SurveyRoundTripsTest {
         .isNotEmpty();
   }
 
+  /** This store has dead sessions, so the check-up includes the dry run of a cleanup. */
   @ParameterizedTest
   @EnumSource
   void doctor(Layout layout) {
-    assertThat(troubled(layout).within(50, AgentSynchronizer::checkUp))
+    assertThat(troubled(layout).within(50 + 50, AgentSynchronizer::checkUp))
         .filteredOn(check -> check.name().equals("journals"))
         .extracting(Check::grade)
         .containsExactly(Check.Grade.OK);
