@@ -216,7 +216,9 @@ class GuestProcessesTest {
   @ParameterizedTest
   @CsvSource({"true, TERM, 143", "false, HUP, 129"})
   void anyOtherSignalStopsAGuest(boolean isLeaving, String signal, int code) throws Exception {
-    Process guest = guest(HOLD + WORK);
+    // Under nohup, the guest would inherit that SIGHUP is ignored.
+    Process guest = start(List.of("env", "--default-signal=HUP"), HOLD + WORK);
+    admit();
     awaitHold();
     if (isLeaving) {
       askToLeave(guest);
