@@ -135,7 +135,7 @@ final class Driver {
               .measure(1_000, earlier);
       case "files" -> new FilesWorkload(setup.disk()).measure(Effort.QUICK.turns());
       case "prompts" -> new PromptsWorkload(setup.disk()).measure(Effort.QUICK.turns());
-      case "phases" -> new PhasesWorkload(setup.disk()).measure(Effort.QUICK.turns());
+      case "phases" -> new PhasesWorkload(setup.disk()).measure(Effort.QUICK.turns(), earlier);
       case "results" -> new ResultsWorkload(setup.disk()).measure(Effort.QUICK.turns());
       case "nightly" -> nightly();
       case "postgresql" -> postgres();

@@ -14,8 +14,12 @@ final class PhasesWorkload {
 
   private static final List<String> MEMBERS = List.of("a", "b", "c");
 
-  /** A member's script, which gets its name and the number of phases. */
-  private record Loop(String title, int phases, String script) {
+  /** A member's script, which gets its name, the number of phases and the checkout. */
+  private record Loop(String title, int phases, String script, String checkout) {
+    Loop(String title, int phases, String script) {
+      this(title, phases, script, ".");
+    }
+
     @Override
     public String toString() {
       return title;
@@ -27,7 +31,7 @@ final class PhasesWorkload {
           "`phases`",
           300,
           """
-          exec scripts/sync-diag phases x,y,z --agent $0 --with a,b,c \
+          exec "$2"/scripts/sync-diag phases x,y,z --agent $0 --with a,b,c \
             --until "test \\$AGENT_SYNC_ROUND -gt $(($1 / 3))" -- true
           """);
 
@@ -47,10 +51,22 @@ final class PhasesWorkload {
     this.disk = disk;
   }
 
-  void measure(int turns) throws IOException {
-    // Meanwhile, the launcher finishes its class archive.
+  /** Prints the rows. If there is an {@code earlier} checkout, it replaces the loop. */
+  void measure(int turns, String earlier) throws IOException {
+    Loop rival =
+        earlier.isEmpty()
+            ? SYNC
+            : new Loop(
+                "`phases`, " + Path.of(earlier).getFileName(),
+                PHASES.phases(),
+                PHASES.script(),
+                earlier);
+    // Meanwhile, the launchers finish their class archives.
     millisPerPhase(SYNC);
-    Comparison.inTurn(turns, new ArrayList<>(List.of(PHASES, SYNC)), this::millisPerPhase)
+    if (!earlier.isEmpty()) {
+      millisPerPhase(rival);
+    }
+    Comparison.inTurn(turns, new ArrayList<>(List.of(PHASES, rival)), this::millisPerPhase)
         .rows("ms for one phase of three members")
         .forEach(System.out::println);
   }
@@ -61,7 +77,8 @@ final class PhasesWorkload {
     long start = System.nanoTime();
     for (String member : MEMBERS) {
       ProcessBuilder builder =
-          new ProcessBuilder("sh", "-c", loop.script(), member, Integer.toString(loop.phases()));
+          new ProcessBuilder(
+              "sh", "-c", loop.script(), member, Integer.toString(loop.phases()), loop.checkout());
       builder.environment().put("AGENT_SYNC_STORE", store.toString());
       members.add(builder.inheritIO().start());
     }
