@@ -3,6 +3,7 @@ package io.agentsync.internal.history;
 import io.agentsync.model.report.ChargedWait;
 import io.agentsync.model.report.ChargedWait.Close;
 import io.agentsync.model.report.ChargedWait.Heading;
+import io.agentsync.model.report.Percentiles;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitCosts;
 import io.agentsync.model.report.WaitCosts.AtSyncPoint;
@@ -91,7 +92,7 @@ public final class CostTally {
       if (!point.longest.isEmpty()) {
         List<Duration> all = new ArrayList<>(point.lengths);
         all.addAll(point.beforePeriod);
-        Duration median = NotableWaits.median(all);
+        Duration median = Percentiles.median(all);
         point.longest.stream()
             .filter(it -> NotableWaits.isSlow(it.heading().length(), median))
             .forEach(it -> keepLongest(longest, it));
@@ -114,9 +115,7 @@ public final class CostTally {
 
   private static AtSyncPoint summary(String id, Point point) {
     Optional<Duration> usual =
-        point.lengths.isEmpty()
-            ? Optional.empty()
-            : Optional.of(NotableWaits.median(point.lengths));
+        point.lengths.isEmpty() ? Optional.empty() : Optional.of(Percentiles.median(point.lengths));
     return new AtSyncPoint(id, usual, point.total);
   }
 }

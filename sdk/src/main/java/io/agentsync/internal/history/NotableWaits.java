@@ -5,8 +5,6 @@ import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.model.SyncState;
 import java.time.Duration;
-import java.util.Collection;
-import java.util.List;
 
 /**
  * Decides which waits stand out, for {@code stats} and {@code explain}: those that have failed,
@@ -43,11 +41,5 @@ public final class NotableWaits {
   public static boolean isSlow(Duration length, Duration median) {
     return length.compareTo(SHORTEST) >= 0
         && length.dividedBy(TIMES_THE_MEDIAN).compareTo(median) >= 0;
-  }
-
-  /** Returns the median by the nearest-rank method, or zero if there is no wait. */
-  public static Duration median(Collection<Duration> lengths) {
-    List<Duration> sorted = lengths.stream().sorted().toList();
-    return sorted.isEmpty() ? Duration.ZERO : sorted.get((sorted.size() - 1) / 2);
   }
 }

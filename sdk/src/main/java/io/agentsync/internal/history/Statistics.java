@@ -10,6 +10,7 @@ import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.WaitTimes;
 import io.agentsync.model.report.AgentFigures;
 import io.agentsync.model.report.AgentFigures.Place;
+import io.agentsync.model.report.Percentiles;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.StageRun;
 import io.agentsync.model.report.WaitHistory;
@@ -144,16 +145,9 @@ public final class Statistics {
   }
 
   private Optional<WaitTimes> waitTimes() {
-    List<Duration> sorted = waits.stream().sorted().toList();
-    return sorted.isEmpty()
+    Percentiles times = new Percentiles(waits);
+    return waits.isEmpty()
         ? Optional.empty()
-        : Optional.of(
-            new WaitTimes(percentile(sorted, 50), percentile(sorted, 95), percentile(sorted, 100)));
-  }
-
-  /** Returns a percentile by the nearest-rank method. */
-  private static Duration percentile(List<Duration> sorted, int percent) {
-    int rank = (sorted.size() * percent + 99) / 100;
-    return sorted.get(rank - 1);
+        : Optional.of(new WaitTimes(times.at(50), times.at(95), times.at(100)));
   }
 }

@@ -3,6 +3,7 @@ package io.agentsync.internal.history;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.PhaseAttempt;
 import io.agentsync.model.report.MemberChange;
+import io.agentsync.model.report.Percentiles;
 import io.agentsync.model.report.Story.Fold;
 import io.agentsync.model.report.WaitStatus.Standing;
 import java.time.Duration;
@@ -144,7 +145,7 @@ public final class StoryFolds {
 
   private Set<Long> kept() {
     Duration median =
-        NotableWaits.median(waits.stream().flatMap(it -> it.last().waited().stream()).toList());
+        Percentiles.median(waits.stream().flatMap(it -> it.last().waited().stream()).toList());
     Set<Long> kept = new HashSet<>();
     waits.stream()
         .filter(it -> it.standsOut(median))

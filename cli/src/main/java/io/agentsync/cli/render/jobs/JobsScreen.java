@@ -14,6 +14,7 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.report.JobList;
 import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.report.JobSummary;
+import io.agentsync.model.report.Percentiles;
 import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
@@ -230,8 +231,8 @@ record JobsScreen(JobList list, ShortScopes ids, Instant now, TextStyle style) {
         ended.stream()
             .sorted(Comparator.comparing((JobSummary it) -> it.latestDuration(now)).reversed())
             .toList();
-    String median =
-        " (median " + TimeText.exact(sorted.get(sorted.size() / 2).latestDuration(now)) + ")";
+    Duration usual = Percentiles.median(ended.stream().map(it -> it.latestDuration(now)).toList());
+    String median = " (median " + TimeText.exact(usual) + ")";
     List<String> jobs = new ArrayList<>();
     sorted.stream()
         .limit(SLOWEST)

@@ -11,6 +11,7 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.report.AgentFigures.Task;
 import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.report.JobSummary;
+import io.agentsync.model.report.Percentiles;
 import io.agentsync.model.report.SameReason;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
@@ -101,9 +102,8 @@ record JobNumbers(WaitHistory history, List<JobSummary> jobs, TextStyle style) {
         all.stream()
             .filter(it -> !anyWork || !it.tasks().isEmpty())
             .flatMap(it -> it.took().stream())
-            .sorted()
             .toList();
-    return times.isEmpty() ? "-" : TimeText.exact(times.get((times.size() - 1) / 2));
+    return times.isEmpty() ? "-" : TimeText.exact(Percentiles.median(times));
   }
 
   private List<String> errors() {

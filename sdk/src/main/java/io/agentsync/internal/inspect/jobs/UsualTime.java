@@ -63,6 +63,7 @@ record UsualTime(
             .limit(wanted)
             .sorted()
             .toList();
+    // This decides alarms, so it takes the longer of two middle times, unlike Percentiles.
     return times.size() < FEWEST
         ? Optional.empty()
         : Optional.of(new Usual(times.get(times.size() / 2), times.size()));
