@@ -8,8 +8,10 @@ import io.agentsync.internal.history.NotableWaits;
 import io.agentsync.internal.history.WaitCharges;
 import io.agentsync.internal.history.WaitCharges.Roots;
 import io.agentsync.internal.history.WaitCharges.Waiter;
+import io.agentsync.internal.inspect.WaiterLives.Suspect;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.GivenUpWaits;
 import io.agentsync.internal.syncpoint.PhaseAttempt;
@@ -31,29 +33,22 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the generations of sync points into {@link ChargedWait}s. It joins the attempts at a phase,
- * and puts a wait aside while it is not known whether all of its waiters were alive. This class is
- * not thread-safe.
+ * Turns waits into {@link ChargedWait}s. It puts a wait aside while it is not known whether all of
+ * its waiters were alive. This class is not thread-safe.
  */
 final class ChargeCollector {
 
   /** Bounds the memory. The agents of this many waits are read together. */
   private static final int MOST_ASIDE = 2_000;
 
-  private record Counted(
-      ScopedName name, Generation generation, boolean calledOff, Optional<Failed> failure) {}
-
   private record Uncharged(Heading heading, WaitCharges charges, Roots roots) {}
 
   private final WaiterLives lives;
   private final Moment now;
   private final Consumer<ChargedWait> results;
-  private final List<Barrier> attempts = new ArrayList<>();
   private final List<Uncharged> aside = new ArrayList<>();
-  private @Nullable Counted latest;
 
   ChargeCollector(WaiterLives lives, Moment now, Consumer<ChargedWait> results) {
     this.lives = lives;
@@ -61,45 +56,26 @@ final class ChargeCollector {
     this.results = results;
   }
 
-  /** Takes the next generation. A sync point's generations come together, the oldest first. */
-  void add(
-      ScopedName name, Generation generation, CountedGeneration counted, Optional<Failed> failure) {
-    Counted next = new Counted(name, generation, counted.standing().calledOff(), failure);
-    if (!(generation instanceof Barrier barrier)) {
-      if (!next.calledOff) {
-        ofGather(next, counted).ifPresent(results);
-      }
+  void add(JoinedWait wait) {
+    if (wait.counted().standing().calledOff()) {
       return;
     }
-    lives.noteSigns(barrier);
-    if (latest != null
-        && !(latest.name.equals(name)
-            && latest.generation.number() == barrier.number() - 1
-            && barrier.asPhase().filter(PhaseAttempt::isRetry).isPresent())) {
-      endWait();
+    if (wait.last() instanceof Gather) {
+      ofGather(wait).ifPresent(results);
+      return;
     }
-    attempts.add(barrier);
-    latest = next;
+    WaitCharges charges =
+        new WaitCharges(wait.attempts().stream().map(Barrier.class::cast).toList(), now);
+    Roots roots = wait.failure().map(ChargeCollector::roots).orElse(Roots.NONE);
+    charges
+        .began()
+        .map(began -> heading(wait, began, charges.length()))
+        .ifPresent(heading -> chargeOrPutAside(new Uncharged(heading, charges, roots)));
   }
 
   /** Passes on the remaining waits. */
   void finish() {
-    endWait();
     chargeThoseAside();
-  }
-
-  private void endWait() {
-    Counted last = latest;
-    if (last != null && !last.calledOff) {
-      WaitCharges charges = new WaitCharges(attempts, now);
-      Roots roots = last.failure.map(ChargeCollector::roots).orElse(Roots.NONE);
-      charges
-          .began()
-          .map(began -> heading(last, attempts, began, charges.length()))
-          .ifPresent(heading -> chargeOrPutAside(new Uncharged(heading, charges, roots)));
-    }
-    attempts.clear();
-    latest = null;
   }
 
   private static Roots roots(Failed failure) {
@@ -107,7 +83,7 @@ final class ChargeCollector {
   }
 
   private void chargeOrPutAside(Uncharged wait) {
-    // The arrivals of the next generation have been noted, and usually settle the matter.
+    // The arrivals of the next generation have usually been noted, and settle the matter.
     if (isInDoubt(wait)) {
       aside.add(wait);
     } else {
@@ -123,7 +99,11 @@ final class ChargeCollector {
   }
 
   private void chargeThoseAside() {
-    aside.forEach(wait -> wait.charges.waiters().forEach(it -> lives.announce(wait.heading, it)));
+    List<Suspect> suspects = new ArrayList<>();
+    for (Uncharged wait : aside) {
+      wait.charges.waiters().forEach(it -> suspects.add(new Suspect(wait.heading, it)));
+    }
+    lives.prefetch(suspects);
     aside.forEach(wait -> charge(wait, waiter -> lives.killedAfter(wait.heading, waiter)));
     aside.clear();
   }
@@ -137,11 +117,12 @@ final class ChargeCollector {
    * Only the leads of a gather wait, so a worker costs the time that it has kept them after all
    * others.
    */
-  private static Optional<ChargedWait> ofGather(Counted gather, CountedGeneration counted) {
+  private static Optional<ChargedWait> ofGather(JoinedWait gather) {
+    CountedGeneration counted = gather.counted();
     Map<String, Duration> charges = new TreeMap<>();
     counted.straggler().ifPresent(it -> charges.put(it.agent(), it.cost()));
     counted.tasks().forEach(it -> charges.merge(it.worker().id(), it.delay(), Duration::plus));
-    Failed failure = gather.failure.orElse(null);
+    Failed failure = gather.failure().orElse(null);
     if (failure != null) {
       // The workers that have kept a gather open need not be those that have failed.
       for (String agent :
@@ -153,27 +134,27 @@ final class ChargeCollector {
     Duration length = counted.waited().orElse(Duration.ZERO);
     return counted
         .began()
-        .map(began -> heading(gather, List.of(gather.generation), began, length))
+        .map(began -> heading(gather, began, length))
         .map(heading -> new ChargedWait(heading, charges, Duration.ZERO));
   }
 
-  private static Heading heading(
-      Counted last, List<? extends Generation> attempts, Instant began, Duration length) {
-    Generation generation = last.generation;
+  private static Heading heading(JoinedWait wait, Instant began, Duration length) {
+    List<Generation> attempts = wait.attempts();
+    Generation generation = wait.last();
     boolean repaired = attempts.stream().anyMatch(NotableWaits::wasRepaired);
     boolean incident = repaired || NotableWaits.hasFailed(generation);
-    Optional<CauseKind> cause = last.failure.map(it -> it.generation().cause().kind());
+    Optional<CauseKind> cause = wait.failure().map(it -> it.generation().cause().kind());
     Optional<String> reason = Optional.empty();
     // Most waits are never listed, and reading a cause takes time.
     if (incident || NotableWaits.isSlow(length, Duration.ZERO)) {
       for (int i = attempts.size() - 1; i >= 0; i--) {
         Generation attempt = attempts.get(i);
-        cause = cause.filter(it -> it != CauseKind.ABORTED).or(() -> causeOf(last.name, attempt));
+        cause = cause.filter(it -> it != CauseKind.ABORTED).or(() -> causeOf(wait.name(), attempt));
         reason = reason.or(() -> reasonOf(attempt));
       }
     }
     return new Heading(
-        last.name,
+        wait.name(),
         generation.number(),
         generation.asPhase().map(PhaseAttempt::round),
         began,

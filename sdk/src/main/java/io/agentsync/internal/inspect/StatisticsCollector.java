@@ -1,5 +1,6 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.history.CostTally;
@@ -44,7 +45,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -60,8 +60,26 @@ public final class StatisticsCollector {
   /** Keeps the timeline of a busy store small enough to display. */
   private static final int MOST_GENERATIONS = 500;
 
-  private static final BinaryOperator<Instant> LATER =
-      BinaryOperator.maxBy(Comparator.naturalOrder());
+  /**
+   * What one pass through the journals reads, and who gets it.
+   *
+   * @param wanted the IDs of the sync points to read
+   * @param timed whether their timelines are needed
+   * @param counted gets the generations of each sync point, in parts unless they are timed
+   * @param joined gets each wait that is read
+   * @param settled takes the counts of a settled job, or returns false if it has to be read
+   */
+  private record Pass(
+      Predicate<String> wanted,
+      boolean timed,
+      Consumer<CountedWait> counted,
+      Consumer<JoinedWait> joined,
+      Predicate<SettledJob.Counts> settled) {
+
+    Pass(Predicate<String> wanted, boolean timed, Consumer<CountedWait> counted) {
+      this(wanted, timed, counted, wait -> {}, job -> true);
+    }
+  }
 
   private final StoreView store;
   private final TimeSource time;
@@ -72,10 +90,7 @@ public final class StatisticsCollector {
   private final List<Problem> problems = new ArrayList<>();
   private final List<WaitHistory.Failed> failed = new ArrayList<>();
   private final Map<ScopedName, Set<String>> members = new HashMap<>();
-  private final Map<String, Instant> lastArrivals = new HashMap<>();
-  private Optional<ChargeCollector> charges = Optional.empty();
-  private Consumer<ChargedWait> charged = wait -> {};
-  private Instant since = Instant.MIN;
+  private final SessionRecords records = new SessionRecords();
   private @Nullable Map<String, SessionInfo> sessions;
   private long journals;
   private long archivedJournals;
@@ -97,37 +112,45 @@ public final class StatisticsCollector {
 
   /** Reads all journals. */
   public WaitHistory take() {
-    forEach(id -> true, false, this::add);
+    read(new Pass(id -> true, false, it -> add(it, Instant.MIN)));
     return history(WaitCosts.NONE, List.of());
   }
 
   /** Reads all journals, and charges the waits that are open or have ended since a time. */
   public WaitHistory takeWithCosts(Instant from) {
-    since = from;
     CostTally tally = new CostTally(from);
-    WaiterLives lives = charge(this::session, tally::add, false, this::add);
+    AgentPeriods periods = new AgentPeriods(new Registries(store, time));
+    charge(
+        new WaiterLives(store, this::session, records, periods),
+        tally::add,
+        false,
+        it -> add(it, from));
     WaitCosts costs = tally.result();
     return history(
         new WaitCosts(
             costs.byAgent(),
             costs.syncPoints(),
             costs.costliest(),
-            lives.withCrashes(costs.longest())),
+            new CrashCauses(periods).addedTo(costs.longest())),
         List.of());
   }
 
-  private WaiterLives charge(
-      Function<String, Optional<SessionInfo>> traces,
+  private void charge(
+      WaiterLives lives,
       Consumer<ChargedWait> results,
       boolean timed,
-      Consumer<CountedWait> each) {
-    WaiterLives lives = new WaiterLives(store, time, traces);
+      Consumer<CountedWait> counted) {
     ChargeCollector collector = new ChargeCollector(lives, time.now(), results);
-    charges = Optional.of(collector);
-    charged = results;
-    forEach(id -> true, timed, each);
+    read(new Pass(id -> true, timed, counted, collector::add, it -> takeCharges(it, results)));
     collector.finish();
-    return lives;
+  }
+
+  private boolean takeCharges(SettledJob.Counts job, Consumer<ChargedWait> results) {
+    if (job.sessions().stream().anyMatch(this::isDead)) {
+      return false;
+    }
+    job.charged().forEach(results);
+    return true;
   }
 
   private Optional<SessionInfo> session(String id) {
@@ -151,11 +174,13 @@ public final class StatisticsCollector {
     List<CountedWait> waits = new ArrayList<>();
     List<ChargedWait> costs = new ArrayList<>();
     Set<String> asked = new TreeSet<>();
-    charge(
+    Function<String, Optional<SessionInfo>> noTraces =
         session -> {
           asked.add(session);
           return Optional.empty();
-        },
+        };
+    charge(
+        new WaiterLives(store, noTraces, records, new AgentPeriods(new Registries(store, time))),
         costs::add,
         true,
         waits::add);
@@ -164,14 +189,14 @@ public final class StatisticsCollector {
         : Optional.empty();
   }
 
-  private void add(CountedWait wait) {
+  private void add(CountedWait wait, Instant since) {
     wait.generations().stream()
-        .filter(it -> isInPeriod(it.ended()))
+        .filter(it -> isInPeriod(it.ended(), since))
         .forEach(it -> statistics.add(wait.name(), it));
-    wait.failures().stream().filter(it -> isInPeriod(it.ended())).forEach(failed::add);
+    wait.failures().stream().filter(it -> isInPeriod(it.ended(), since)).forEach(failed::add);
   }
 
-  private boolean isInPeriod(Optional<Instant> ended) {
+  private static boolean isInPeriod(Optional<Instant> ended, Instant since) {
     return ended.filter(since::isAfter).isEmpty();
   }
 
@@ -191,36 +216,29 @@ public final class StatisticsCollector {
         statistics.byWait(),
         List.copyOf(failed),
         costs,
-        new WaitHistory.Members(members, lastArrivals),
+        new WaitHistory.Members(members, records.lastArrivalsOfMembers()),
         timeline);
   }
 
-  /**
-   * Passes on the sync points with some IDs, in the order of their spaces.
-   *
-   * @param timed whether their timelines are needed
-   */
-  private void forEach(Predicate<String> wanted, boolean timed, Consumer<CountedWait> each) {
+  /** Reads the sync points in the order of their spaces. */
+  private void read(Pass pass) {
     Map<Space, Set<JournalName>> unread = new LinkedHashMap<>();
     for (Space space : jobs.unsettled(spaces)) {
-      unread.put(space, list(space, wanted));
+      unread.put(space, list(space, pass.wanted));
     }
     SyncPointReader reader =
         new SyncPointReader(store.prefetch(unread.values().stream().flatMap(Set::stream).toList()));
     for (Space space : spaces) {
-      Optional<SettledJob.Counts> settled = jobs.settled(space).map(SettledJob::counts);
-      if (charges.isPresent()
-          && settled.filter(it -> it.sessions().stream().anyMatch(this::isDead)).isPresent()) {
-        settled = Optional.empty();
-        unread.put(space, list(space, wanted));
+      SettledJob.Counts settled = jobs.settled(space).map(SettledJob::counts).orElse(null);
+      if (settled != null && pass.settled.test(settled)) {
+        journals += settled.waits().size();
+        settled.waits().stream()
+            .filter(it -> pass.wanted.test(it.name().id()))
+            .forEach(pass.counted);
+      } else if (settled != null) {
+        unread.put(space, list(space, pass.wanted));
       }
-      settled.ifPresent(it -> it.charged().forEach(charged));
-      List<CountedWait> known = settled.map(SettledJob.Counts::waits).orElse(List.of());
-      journals += known.size();
-      known.stream().filter(it -> wanted.test(it.name().id())).forEach(each);
-      unread
-          .getOrDefault(space, Set.of())
-          .forEach(name -> each.accept(new Count(name, timed).read(reader)));
+      unread.getOrDefault(space, Set.of()).forEach(name -> new Count(name, pass).read(reader));
     }
   }
 
@@ -238,7 +256,7 @@ public final class StatisticsCollector {
   private final class Count {
     private final JournalName name;
     private final ScopedName wait;
-    private final boolean timed;
+    private final Pass pass;
     private final List<CountedGeneration> generations = new ArrayList<>();
     private final List<Timed> timeline = new ArrayList<>();
     private final MemberChanges memberChanges = new MemberChanges();
@@ -246,18 +264,22 @@ public final class StatisticsCollector {
     /** A journal that is archived meanwhile is read twice. */
     private final Set<String> nonces = new HashSet<>();
 
+    /** The generations of the latest wait, which the next one may continue. */
+    private final List<Generation> attempts = new ArrayList<>();
+
     /** The failed attempts at a phase that belong to the same wait as the next generation. */
     private final Set<Long> retried = new HashSet<>();
 
-    private long lastNumber;
+    /** What the last of those attempts contributes; null if there is none. */
+    private @Nullable CountedGeneration latest;
 
-    Count(JournalName name, boolean timed) {
+    Count(JournalName name, Pass pass) {
       this.name = name;
       this.wait = new ScopedName(name.id(), SyncSpaces.scopeOf(name.space()));
-      this.timed = timed;
+      this.pass = pass;
     }
 
-    CountedWait read(SyncPointReader reader) {
+    void read(SyncPointReader reader) {
       long archivedBefore = archivedJournals;
       try {
         Reading<SyncPoint> current = reader.readAll(name, this::countArchived).orElse(null);
@@ -272,81 +294,104 @@ public final class StatisticsCollector {
       } catch (StoreException e) {
         problems.add(new Problem(e.place(), e.reason()));
       }
+      endWait();
       List<WaitHistory.Failed> failed =
           failures.take().stream()
               .filter(it -> !retried.contains(it.generation().number()))
               .toList();
-      return new CountedWait(wait, generations, failed, timeline);
+      pass.counted.accept(new CountedWait(wait, generations, failed, timeline));
     }
 
     private void countArchived(Reading<SyncPoint> reading) {
       archivedJournals++;
       historyBytes += reading.bytes();
       count(reading);
-      if (!timed && generations.size() > 1) {
-        // A long history would fill the heap. The last generation may yet turn out to be retried.
-        List<CountedGeneration> settled = generations.subList(0, generations.size() - 1);
-        add(new CountedWait(wait, settled, List.of(), List.of()));
-        settled.clear();
-      }
-    }
-
-    private void noteMembers(Barrier attempt) {
-      members.computeIfAbsent(wait, any -> new HashSet<>()).addAll(attempt.spec().required());
-      for (Arrive claim : attempt.claims()) {
-        claim.session().ifPresent(it -> lastArrivals.merge(it, claim.at().wall(), LATER));
+      if (!pass.timed) {
+        // A long history would fill the heap.
+        pass.counted.accept(new CountedWait(wait, generations, List.of(), List.of()));
+        generations.clear();
       }
     }
 
     private void count(Reading<SyncPoint> reading) {
       failures.accept(name, reading.state());
-      Map<Long, List<MemberChange>> changes = timed ? memberChanges.in(reading.state()) : Map.of();
+      Map<Long, List<MemberChange>> changes =
+          pass.timed ? memberChanges.in(reading.state()) : Map.of();
       for (Generation generation : reading.state().generations()) {
         if (!nonces.add(generation.nonce())) {
           continue;
         }
-        CountedGeneration counted =
-            CountedGeneration.of(wait, generation, jobs.standingOf(name, generation));
-        charges.ifPresent(it -> it.add(wait, generation, counted, failures.of(generation)));
-        if (generation instanceof Barrier barrier && barrier.asPhase().isPresent()) {
-          noteMembers(barrier);
+        if (generation instanceof Barrier barrier) {
+          records.note(barrier);
         }
-        // The next generation takes the place of one that a restart has ended (SP-26).
-        if (!generation.isSuperseded() || generation.open()) {
-          if (generation.asPhase().filter(PhaseAttempt::isRetry).isPresent()
-              && !generations.isEmpty()
-              && lastNumber == generation.number() - 1) {
-            retried.add(lastNumber);
-            generations.remove(generations.size() - 1);
-          }
-          lastNumber = generation.number();
-          generations.add(counted);
-          if (timed && generation.first().isPresent()) {
-            timeline.add(
-                new Timed(
-                    times(name, generation),
-                    wait.scope(),
-                    counted.standing(),
-                    counted.partial(),
-                    generation.asPhase().map(PhaseAttempt::round),
-                    changes.getOrDefault(generation.number(), List.of())));
-          }
+        if (generation.asPhase().isPresent()) {
+          members
+              .computeIfAbsent(wait, any -> new HashSet<>())
+              .addAll(generation.spec().required());
+        }
+        if (continuesWait(generation)) {
+          retried.add(generation.number() - 1);
+        } else {
+          endWait();
+        }
+        attempts.add(generation);
+        latest = CountedGeneration.of(wait, generation, jobs.standingOf(name, generation));
+        if (pass.timed && counts(generation) && generation.first().isPresent()) {
+          timeline.add(
+              timed(generation, latest, changes.getOrDefault(generation.number(), List.of())));
         }
       }
       reading.problems().stream().filter(problem -> !problem.unused()).forEach(problems::add);
+    }
+
+    private boolean continuesWait(Generation next) {
+      return !attempts.isEmpty()
+          && attempts.get(attempts.size() - 1).number() == next.number() - 1
+          && next.asPhase().filter(PhaseAttempt::isRetry).isPresent();
+    }
+
+    private void endWait() {
+      CountedGeneration counted = latest;
+      if (counted == null) {
+        return;
+      }
+      Generation last = attempts.get(attempts.size() - 1);
+      if (counts(last)) {
+        generations.add(counted);
+      }
+      pass.joined.accept(new JoinedWait(wait, List.copyOf(attempts), counted, failures.of(last)));
+      attempts.clear();
+      latest = null;
+    }
+
+    /** The next generation takes the place of one that a restart has ended (SP-26). */
+    private boolean counts(Generation generation) {
+      return !generation.isSuperseded() || generation.open();
+    }
+
+    private Timed timed(
+        Generation generation, CountedGeneration counted, List<MemberChange> changes) {
+      return new Timed(
+          times(name, generation),
+          wait.scope(),
+          counted.standing(),
+          counted.partial(),
+          generation.asPhase().map(PhaseAttempt::round),
+          changes);
     }
   }
 
   /** Puts the generations of all sync points, or of one, on one clock. */
   public WaitHistory timeline(Optional<String> syncId) {
     List<Timed> times = new ArrayList<>();
-    forEach(
-        id -> syncId.orElse(id).equals(id),
-        true,
-        wait -> {
-          add(wait);
-          times.addAll(wait.timeline());
-        });
+    read(
+        new Pass(
+            id -> syncId.orElse(id).equals(id),
+            true,
+            wait -> {
+              add(wait, Instant.MIN);
+              times.addAll(wait.timeline());
+            }));
     List<Timed> newest =
         times.stream()
             .sorted(

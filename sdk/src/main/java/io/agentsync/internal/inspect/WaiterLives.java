@@ -1,42 +1,26 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.evidence.AgentFacts;
-import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.history.WaitCharges.LastSign;
 import io.agentsync.internal.history.WaitCharges.Waiter;
+import io.agentsync.internal.inspect.AgentPeriods.Period;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.Ending;
-import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.RegistrationPeriod;
-import io.agentsync.internal.session.context.OperationIds;
-import io.agentsync.internal.syncpoint.Barrier;
-import io.agentsync.internal.syncpoint.Caller;
-import io.agentsync.internal.syncpoint.End;
-import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.view.StoreView;
-import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.SessionInfo;
-import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
-import io.agentsync.model.SyncOutcome;
-import io.agentsync.model.TimeSource;
-import io.agentsync.model.report.ChargedWait;
 import io.agentsync.model.report.ChargedWait.Heading;
 import io.agentsync.model.report.ScopedName;
-import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -48,45 +32,29 @@ import java.util.function.Function;
  */
 final class WaiterLives {
 
-  /** One registration of an agent, and how it has ended. */
-  private record Period(RegistrationPeriod registration, Ending ending) {}
-
   private final StoreView store;
   private final Function<String, Optional<SessionInfo>> sessions;
-  private final Registries registries;
+  private final SessionRecords records;
+  private final AgentPeriods periods;
   private final SignsOfLifeReader renewals;
-  private final Map<String, Moment> lastRecords = new HashMap<>();
-  private final Map<ScopedName, NavigableMap<Instant, Period>> periods = new HashMap<>();
-  private final Set<ScopedName> announcedAgents = new HashSet<>();
-  private final Set<String> announcedSessions = new HashSet<>();
 
-  WaiterLives(StoreView store, TimeSource time, Function<String, Optional<SessionInfo>> sessions) {
-    this.store = store;
-    this.sessions = sessions;
-    this.registries = new Registries(store, time);
-    this.renewals = new SignsOfLifeReader(store);
-  }
-
-  /** Notes the records of a generation as signs of life. */
-  void noteSigns(Barrier generation) {
-    // Any other end is a record of its own, which one of the waiters may have written.
-    End end = generation.end().filter(it -> it.outcome() != SyncOutcome.COMPLETED).orElse(null);
-    for (Arrive claim : generation.claims()) {
-      String session = claim.session().orElse(null);
-      if (session == null) {
-        continue;
-      }
-      if (end != null && new OperationIds(session).isOwn(end.op())) {
-        noteSign(session, end.at());
-      } else if (!claim.caller().equals(Caller.SCRIPT) || claim.membership().isPresent()) {
-        // A plain sync is left out, because its session has no other record. See isOneCall.
-        noteSign(session, claim.at());
-      }
+  /** A waiter with its wait. */
+  record Suspect(Heading heading, Waiter waiter) {
+    ScopedName agent() {
+      return ScopedName.ofAgent(waiter.agent(), heading.name().scope());
     }
   }
 
-  private void noteSign(String session, Moment at) {
-    lastRecords.merge(session, at, (one, next) -> next.wall().isBefore(one.wall()) ? one : next);
+  WaiterLives(
+      StoreView store,
+      Function<String, Optional<SessionInfo>> sessions,
+      SessionRecords records,
+      AgentPeriods periods) {
+    this.store = store;
+    this.sessions = sessions;
+    this.records = records;
+    this.periods = periods;
+    this.renewals = new SignsOfLifeReader(store);
   }
 
   private static Moment later(Moment one, Moment other) {
@@ -95,8 +63,7 @@ final class WaiterLives {
 
   /** Returns whether the registry has to be read to tell if a waiter has lasted to the end. */
   boolean isInDoubt(Heading wait, Waiter waiter) {
-    Moment recorded = lastRecords.get(waiter.session());
-    if (recorded != null && waiter.hasLastedUntil(recorded)) {
+    if (records.lastOf(waiter.session()).filter(waiter::hasLastedUntil).isPresent()) {
       return false;
     }
     SessionInfo trace = traceOf(wait, waiter).orElse(null);
@@ -121,14 +88,22 @@ final class WaiterLives {
 
   /** Returns whether its process exits with its wait, as a {@code sync} does. */
   private boolean isOneCall(Waiter waiter) {
-    return !lastRecords.containsKey(waiter.session());
+    return records.lastOf(waiter.session()).isEmpty();
   }
 
-  /** Lets the waiters that are in doubt be read together. */
-  void announce(Heading wait, Waiter waiter) {
-    if (isInDoubt(wait, waiter)) {
-      announcedAgents.add(ScopedName.ofAgent(waiter.agent(), wait.name().scope()));
-      traceOf(wait, waiter).ifPresent(it -> announcedSessions.add(it.id()));
+  /** Reads together what {@link #killedAfter} needs for many waiters, which saves round trips. */
+  void prefetch(List<Suspect> suspects) {
+    Set<ScopedName> agents = new HashSet<>();
+    Set<String> traces = new HashSet<>();
+    for (Suspect it : suspects) {
+      if (isInDoubt(it.heading, it.waiter)) {
+        agents.add(it.agent());
+        traceOf(it.heading, it.waiter).ifPresent(trace -> traces.add(trace.id()));
+      }
+    }
+    periods.prefetch(agents);
+    if (!traces.isEmpty() && !store.onOneMachine()) {
+      renewals.prefetch(traces);
     }
   }
 
@@ -139,7 +114,7 @@ final class WaiterLives {
     }
     ScopedName agent = ScopedName.ofAgent(waiter.agent(), wait.name().scope());
     Optional<Period> own =
-        Optional.ofNullable(periodsOf(agent).floorEntry(waiter.arrived().wall()))
+        Optional.ofNullable(periods.of(agent).floorEntry(waiter.arrived().wall()))
             .map(Map.Entry::getValue)
             .filter(it -> speaksFor(agent, it, waiter));
     Optional<SessionInfo> dead = traceOf(wait, waiter).filter(it -> it.life() == Life.DEAD);
@@ -151,10 +126,10 @@ final class WaiterLives {
     if (dead.isEmpty() && !waiter.replaced() && own.filter(WaiterLives::provesKill).isEmpty()) {
       return Optional.empty();
     }
-    Moment last = lastRecords.getOrDefault(waiter.session(), waiter.arrived());
+    Moment last = records.lastOf(waiter.session()).orElse(waiter.arrived());
     if (own.isPresent()) {
       RegistrationPeriod period = own.get().registration();
-      last = later(last, factsOf(agent).lastSign(agent.id(), period));
+      last = later(last, periods.lastSign(agent, period));
       if (period.end().isPresent()) {
         last = later(last, period.end().get().at());
       }
@@ -172,7 +147,7 @@ final class WaiterLives {
       Moment last) {
     boolean inRegistry = own.filter(WaiterLives::provesKill).isPresent();
     Instant arrived = waiter.arrived().wall();
-    Instant restart = periodsOf(agent).higherKey(arrived);
+    Instant restart = periods.of(agent).higherKey(arrived);
     boolean isBack =
         waiter.replaced() || (restart != null && restart.isBefore(arrived.plus(waiter.length())));
     Duration silence = waiter.length().minus(waiter.arrived().elapsedUntil(last));
@@ -201,8 +176,8 @@ final class WaiterLives {
             .map(end -> end.at().elapsedUntil(arrived).isZero())
             .orElseGet(
                 () ->
-                    factsOf(agent)
-                            .lastSign(agent.id(), registration)
+                    periods
+                            .lastSign(agent, registration)
                             .elapsedUntil(arrived)
                             .compareTo(AgentLiveness.LATE)
                         < 0);
@@ -213,62 +188,5 @@ final class WaiterLives {
     Registration held = period.registration().last();
     return period.ending() instanceof Ending.Died
         && (held.session().isPresent() || held.lastSeen().wall().isAfter(held.since().wall()));
-  }
-
-  /** Adds to the waits without a known cause that an awaited agent was restarted after a crash. */
-  List<ChargedWait> withCrashes(List<ChargedWait> waits) {
-    for (ChargedWait wait : waits) {
-      announcedAgents.addAll(suspectsOf(wait));
-    }
-    return waits.stream().map(this::withCrash).toList();
-  }
-
-  private static List<ScopedName> suspectsOf(ChargedWait wait) {
-    Scope scope = wait.heading().name().scope();
-    return wait.heading().cause().isPresent()
-        ? List.of()
-        : wait.waitedFor().stream().map(it -> ScopedName.ofAgent(it, scope)).toList();
-  }
-
-  private ChargedWait withCrash(ChargedWait wait) {
-    Instant began = wait.heading().began();
-    Instant ended = wait.heading().ended().filter(began::isBefore).orElse(began);
-    for (ScopedName agent : suspectsOf(wait)) {
-      NavigableMap<Instant, Period> all = periodsOf(agent);
-      for (Instant restart : all.subMap(began, false, ended, true).keySet()) {
-        Map.Entry<Instant, Period> before = all.lowerEntry(restart);
-        if (before != null && before.getValue().ending().isFailure()) {
-          boolean died = before.getValue().ending() instanceof Ending.Died;
-          return wait.because(died ? CauseKind.DIED : CauseKind.FAILED);
-        }
-      }
-    }
-    return wait;
-  }
-
-  private NavigableMap<Instant, Period> periodsOf(ScopedName agent) {
-    announcedAgents.removeIf(periods::containsKey);
-    if (!announcedAgents.isEmpty()) {
-      registries.prefetch(announcedAgents);
-      announcedAgents.clear();
-    }
-    if (!announcedSessions.isEmpty() && !store.onOneMachine()) {
-      renewals.prefetch(announcedSessions);
-    }
-    announcedSessions.clear();
-    return periods.computeIfAbsent(agent, this::read);
-  }
-
-  private NavigableMap<Instant, Period> read(ScopedName agent) {
-    NavigableMap<Instant, Period> all = new TreeMap<>();
-    JobAgent known = factsOf(agent).latest(agent.id()).orElse(null);
-    if (known != null) {
-      known.periods().forEach(it -> all.put(it.from(), new Period(it, it.ending(known.info()))));
-    }
-    return all;
-  }
-
-  private AgentFacts factsOf(ScopedName agent) {
-    return registries.in(SyncSpaces.syncPoints(agent.scope()));
   }
 }
