@@ -69,12 +69,17 @@ import picocli.CommandLine.Option;
         names them, the journals and the durability of the store.
 
         Each second that an agent has waited is charged, in equal shares, to the agents that were
-        still missing, so 7 agents that wait for 3s make 21s. An agent that was waited for may
-        itself have been waiting elsewhere. A failed wait is charged to the agent at the root of its
+        still missing, so 7 agents that wait for 3s make 21s. A failed wait is charged to the agent at the root of its
         cause. If a quorum was met, only the agents that arrived are charged. A killed agent counts
         as waiting until its last recorded sign of life. If no record shows its death, as for an
         unregistered agent after a cleanup, it counts until the end or the deadline. At a gather, a
         worker costs the time that it has taken after all others.
+
+        A missing agent that was itself waiting passes its share on to the agents that it was
+        waiting for. That wait has to be in the same job or run, and to be a phase or to have ended
+        at most a second before the agent arrived. Time in which everyone had withdrawn is not
+        waiting time. If the agents of one role together cost most, the headline names that role,
+        unless it looks like the default, which is the name of a Java class.
 
         A long wait is listed if it failed, if an operator repaired it, or if it took at least 5s
         and ten times the median at its sync point. The five longest are shown.

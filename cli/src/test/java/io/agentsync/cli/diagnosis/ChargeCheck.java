@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +26,8 @@ import tools.jackson.databind.JsonNode;
  * Compares {@code waitedFor} of {@code stats} with the {@link Ledger} of all starts, without
  * reading the store. Each second that an agent has waited is charged, in equal shares, to the
  * agents that were missing in that second. If the wait has failed, it is charged to the agents of
- * the cause that the callers got.
+ * the cause that the callers got. A missing agent that was waiting at another barrier passes its
+ * share on, if it came here within a second after that wait.
  *
  * <p>A kill has no time in the store, so the seconds of a killed agent are only an upper limit, as
  * are the seconds of a wait that meets its arrival later. All other seconds have to be charged.
@@ -83,6 +85,12 @@ final class ChargeCheck {
     /** The arrival that is left over has a deadline of its own, which the callers do not see. */
     Instant deadline() {
       return leftOver.isEmpty() ? first().arrived.plus(first().barrier.timeout()) : Instant.MAX;
+    }
+
+    List<Entry> waitingAt(Instant tick) {
+      return calls.stream()
+          .filter(it -> !it.arrived.isAfter(tick) && it.left.isAfter(tick))
+          .toList();
     }
 
     List<Entry> killed() {
@@ -176,13 +184,8 @@ final class ChargeCheck {
 
   /** Charges one tick of the clock, during which nothing has changed. */
   private void charge(Wait wait, Instant tick, double seconds) {
-    List<Entry> waiting =
-        wait.calls().stream()
-            .filter(it -> !it.arrived.isAfter(tick) && it.left.isAfter(tick))
-            .toList();
-    Set<String> missing = new TreeSet<>(wait.first().barrier.team());
-    missing.removeAll(ledger.excusedAt(wait.first().barrier.syncId(), wait.opened(), tick));
-    missing.removeAll(names(waiting));
+    List<Entry> waiting = wait.waitingAt(tick);
+    Set<String> missing = missingAt(wait, tick);
     // The ledger does not show whether a killed agent's arrival, and so its team, still counts.
     Set<String> doubtful = names(wait.killed().stream().filter(it -> it.isDeadAt(tick)).toList());
     missing.removeAll(doubtful);
@@ -201,18 +204,118 @@ final class ChargeCheck {
         Stream.of(suspects, missing, doubtful)
             .flatMap(Set::stream)
             .distinct()
-            .forEach(it -> add(it, time.orLess()));
+            .forEach(it -> passOn(it, time.orLess(), wait, tick));
       } else if (cause == null || cause.agents().isEmpty()) {
         total = total.plus(time);
         Range shared = doubtful.isEmpty() ? time : time.orLess();
-        missing.forEach(it -> add(it, shared.sharedBy(missing.size())));
-        doubtful.forEach(it -> add(it, shared.sharedBy(missing.size() + 1)));
+        missing.forEach(it -> passOn(it, shared.sharedBy(missing.size()), wait, tick));
+        doubtful.forEach(it -> passOn(it, shared.sharedBy(missing.size() + 1), wait, tick));
       } else if (!cause.agents().contains(waiter) || cause.kind() == CauseKind.DEADLOCK) {
         total = total.plus(time);
         List<String> roots = cause.agents().stream().filter(it -> !it.equals(waiter)).toList();
         roots.forEach(it -> add(it, time.sharedBy(roots.size())));
       }
     }
+  }
+
+  private Set<String> missingAt(Wait wait, Instant tick) {
+    Set<String> missing = new TreeSet<>(wait.first().barrier.team());
+    missing.removeAll(ledger.excusedAt(wait.first().barrier.syncId(), wait.opened(), tick));
+    missing.removeAll(names(wait.waitingAt(tick)));
+    return missing;
+  }
+
+  /** Charges a missing agent's share to it, or to the agents that it is waiting for. */
+  private void passOn(String agent, Range share, Wait here, Instant tick) {
+    List<Wait> others = waitsThatHeldUp(agent, here, tick);
+    boolean mayBeWaiting =
+        !others.isEmpty()
+            || waits.stream().anyMatch(it -> it != here && names(it.killed()).contains(agent));
+    if (!mayBeWaiting) {
+      add(agent, share);
+    } else if (isDisturbed(tick) || leadsToACycle(here, tick, Set.of())) {
+      // Tables pin these cases. Here, only the sum has to be right.
+      Set<String> everyone = new TreeSet<>();
+      waits.forEach(it -> everyone.addAll(it.first().barrier.team()));
+      everyone.forEach(it -> add(it, share.orLess()));
+    } else if (others.isEmpty()) {
+      add(agent, share);
+    } else {
+      others.forEach(it -> chargeThrough(it, agent, share.sharedBy(others.size()), tick));
+    }
+  }
+
+  private void chargeThrough(Wait other, String waiter, Range share, Instant tick) {
+    ShownCause cause = causeOfFailure(other);
+    if (cause == null || cause.agents().isEmpty()) {
+      Set<String> missing = missingAt(other, tick);
+      missing.forEach(it -> passOn(it, share.sharedBy(missing.size()), other, tick));
+    } else if (cause.kind() == CauseKind.DEADLOCK) {
+      add(waiter, share);
+    } else {
+      cause.agents().forEach(it -> add(it, share.sharedBy(cause.agents().size())));
+    }
+  }
+
+  /** Returns the agent's waits after which it has arrived here within a second. */
+  private List<Wait> waitsThatHeldUp(String agent, Wait here, Instant tick) {
+    Instant arrived = nextArrival(agent, here, tick);
+    return waitsOf(agent, tick)
+        .filter(
+            it ->
+                it.waitingAt(tick).stream()
+                    .filter(call -> call.agent.name.equals(agent) && !call.left.equals(Instant.MAX))
+                    .anyMatch(
+                        call ->
+                            !call.left.isAfter(arrived)
+                                && !call.left.plusSeconds(1).isBefore(arrived)))
+        .toList();
+  }
+
+  private Stream<Wait> waitsOf(String agent, Instant tick) {
+    return waits.stream().filter(it -> names(it.waitingAt(tick)).contains(agent));
+  }
+
+  private static Instant nextArrival(String agent, Wait here, Instant tick) {
+    return here.calls().stream()
+        .filter(it -> it.agent.name.equals(agent) && it.arrived.isAfter(tick))
+        .map(it -> it.arrived)
+        .findFirst()
+        .orElse(Instant.MAX);
+  }
+
+  /** A wait that goes on after the agent has arrived here does not hold it up. */
+  private boolean leadsToACycle(Wait here, Instant tick, Set<Wait> path) {
+    Set<Wait> longer = new HashSet<>(path);
+    if (!longer.add(here)) {
+      return true;
+    }
+    for (String agent : missingAt(here, tick)) {
+      Instant arrived = nextArrival(agent, here, tick);
+      for (Wait other : waitsOf(agent, tick).toList()) {
+        boolean isBackground =
+            other.waitingAt(tick).stream()
+                .anyMatch(it -> it.agent.name.equals(agent) && it.left.isAfter(arrived));
+        ShownCause cause = causeOfFailure(other);
+        if (!isBackground
+            && ((cause != null && cause.kind() == CauseKind.DEADLOCK)
+                || leadsToACycle(other, tick, longer))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Returns whether the store may know less about some wait at that time than the ledger does. */
+  private boolean isDisturbed(Instant tick) {
+    return waits.stream()
+        .filter(it -> !it.opened().isAfter(tick) && (it.end().isAfter(tick) || it.mayStayOpen()))
+        .anyMatch(
+            it ->
+                !it.killed().isEmpty()
+                    || !suspectsOf(it).isEmpty()
+                    || it.calls().stream().anyMatch(this::mayLookKilled));
   }
 
   private void add(String agent, Range seconds) {

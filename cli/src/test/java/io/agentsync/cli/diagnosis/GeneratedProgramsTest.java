@@ -72,6 +72,11 @@ class GeneratedProgramsTest {
     assertThat(violations((PROGRAMS + 7) / 8, RandomProgram::runsWithAnExcuse)).isEmpty();
   }
 
+  @Test
+  void aChainOfWaitsIsChargedToItsRoot() throws Exception {
+    assertThat(violations((PROGRAMS + 7) / 8, RandomProgram::runsWithAChain)).isEmpty();
+  }
+
   /** These programs have phases, and a generator of their own. */
   @ParameterizedTest
   @MethodSource

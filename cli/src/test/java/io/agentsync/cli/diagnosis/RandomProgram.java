@@ -223,6 +223,27 @@ record RandomProgram(
     return withFault(fault, plan, styles, random);
   }
 
+  /**
+   * Returns a program in which each agent meets the one before it and then the one after it, and
+   * all meet at the end. So a wait can lead through two further ones to the agent that is late.
+   */
+  static List<RandomProgram> runsWithAChain(Random random, String suffix) {
+    Outline outline = Outline.of(suffix, random);
+    List<String> agents = shuffled(AGENTS, random);
+    BiFunction<String, List<String>, Meet> barrier =
+        (id, team) ->
+            new Meet(id + suffix, new TreeSet<>(team), TIMEOUTS.get(1), Optional.empty(), false);
+    List<Meet> barriers = new ArrayList<>();
+    for (int i = 0; i < BARRIERS.size(); i++) {
+      barriers.add(barrier.apply(BARRIERS.get(i), agents.subList(i, i + 2)));
+    }
+    barriers.add(barrier.apply("published", agents));
+    List<Meet> background =
+        outline.background() ? List.of(barrier.apply("saved", agents)) : List.of();
+    Plan plan = new Plan(agents, barriers, background, List.of(), suffix);
+    return List.of(of(plan, styles(outline, random), random.nextInt(4) > 0, random));
+  }
+
   /** Returns a program that gives up, sometimes between other runs of it. */
   static List<RandomProgram> runsThatGiveUp(Random random, String suffix) {
     Outline outline = Outline.of(suffix, random);

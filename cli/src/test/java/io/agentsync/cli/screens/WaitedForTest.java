@@ -62,6 +62,65 @@ class WaitedForTest {
   }
 
   @Test
+  void theHeadlineCutsTheCheapestNames() throws IOException {
+    for (String late : List.of("a 10", "b 10", "c 10.4", "z 10.5")) {
+      String[] words = late.split(" ", -1);
+      waits.play("at %s; team x %1$s; 0 x; %s %1$s".formatted(words[0], words[1]));
+    }
+
+    assertThat(waits.tool().run("stats").out()).contains("Costliest agent: z, c, +2 cost");
+  }
+
+  /** Only x waits: 6 seconds for a, and then for b and c. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          reader | writer | 4    | 4   | role: writer (2 agents) cost the others 8s in total
+          reader | writer | 3    | 3   | agent: a cost the others 6s in total
+          reader | writer | 19.5 | 0.5 | role: writer (2 agents) cost the others 20s in total, nearly all of it b
+          writer | writer | 4    | 4   | agent: a cost the others 6s in total
+          Reader | Writer | 4    | 4   | agent: a cost the others 6s in total
+          """)
+  void theHeadlineNamesAChosenRoleWhoseAgentsTogetherCostMost(
+      String ofA, String ofOthers, double b, double c, String line) throws IOException {
+    waits.play("0 register a %s; 0 register b %s; 0 register c %2$s".formatted(ofA, ofOthers));
+    waits.play("team x a; 0 x; 6 a; at q; team x b; 10 x; %s b".formatted(10 + b));
+    waits.play("at r; team x c; 40 x; %s c".formatted(40 + c));
+
+    assertThat(waits.tool().run("stats").lines()).contains("Costliest " + line);
+  }
+
+  @Test
+  void aLongWaitIsForThePartnerThatHasCrashed() throws IOException {
+    waits.play(QUICK_ROUNDS + "; 4 register c; 10 a; 19 register c2; 20.2 b; 20.2 c2");
+    Tool tool = waits.play("at q; team b c; 10 b; 20 c2").tool();
+
+    assertThat(longWaits(tool.run("stats").lines()))
+        .containsExactly("01:00:10 p#4 10s c agent died COMPLETED");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          10 a; 10 b; 12 withdraw a; 12 withdraw b; 56 a2; 56 b2; 57 c2 | 3
+          10 a; 10 b; 12 abort; 56 a2; 56 b2; 57 c2                     | 3
+          10 a; 10 b; 12 withdraw a; 56 a2; 57 c2                       | 47
+          10 a; 10 b; 12 lost c; 17 a; 17 b; 18 c2                      | 8
+          """)
+  void timeInWhichNobodyWasWaitingSetsNoMaximum(String steps, int seconds) throws IOException {
+    Tool tool = waits.play("phases p; " + steps).tool();
+
+    assertThat(tool.run("stats", "--json").json().at("/wait/maxSeconds").asInt())
+        .isEqualTo(seconds);
+    assertThat(tool.run("stats", "-o", "prometheus").out())
+        .containsPattern("quantile=\"1\".*} " + seconds + "\n");
+  }
+
+  @Test
   void eachOfSeveralSyncPointsHasItsTotalAndItsUsualWait() throws IOException {
     Tool tool = waits.play(QUICK_ROUNDS + "; at q; 10 a; 10 b; 14 c").tool();
 
@@ -91,6 +150,7 @@ class WaitedForTest {
           4 register c; 10 a; 10 b; 19 register c2; 20 c2 | p#4 10s c agent died COMPLETED
           phases p; 10 a; 10 b; 30 lost c; 31 a; 31 b; 40 c2 | p round 4 30s c agent died COMPLETED
           phases p; 9 register a; 9 register b; 10 a; 10 b; 49 register a2; 49 register b2; 50 a2; 50 b2; 51 c2 | p round 4 41s - all waiters died COMPLETED
+          phases p; 10 a; 10 b; 12 withdraw a; 12 withdraw b; 56 a2; 56 b2; 57 c2 |
           10 a; 10 b; 50 a2; 50 b2; 51 c                  | p#4 41s c - COMPLETED
           9 register a; 9 register b; 10 a; 10 b; 10.5 report a; 18 c; 30 register a2; 30 register b2 | p#4 8s c - COMPLETED
           """)

@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Writes the records of one sync point and its agents from steps such as {@code 0 a; 5 b; 9 c}.
- * Each step begins with its second. A name alone is an arrival, and {@code a2} is the agent {@code
- * a} in its second process. The timeout is a minute.
+ * Writes the records of sync points and its agents from steps such as {@code 0 a; 5 b; 9 c}. Each
+ * step begins with its second. A name alone is an arrival, and {@code a2} is the agent {@code a} in
+ * its second process. The timeout is a minute.
  */
 final class WrittenWaits {
   private static final Instant START = Instant.parse("2025-03-03T01:00:00Z");
@@ -58,7 +58,7 @@ final class WrittenWaits {
 
   private void set(String what, List<String> values) {
     switch (what) {
-      case "at" -> id = values.get(0);
+      case "at" -> moveTo(values.get(0));
       case "team" -> team = new TreeSet<>(values);
       case "quorum" -> quorum = Integer.parseInt(values.get(0));
       case "atLeast" -> ofArrivals = ",'atLeast':" + values.get(0);
@@ -84,7 +84,7 @@ final class WrittenWaits {
       case "minimum" -> end("force", ",'actor':'agent-sync','deadline':'spec:" + nonce + "'");
       case "timeout" -> end("timeout", ",'deadline':'spec:" + nonce + "'" + cause(names));
       case "lost" -> end("lost", ",'agents':['%s'],'reason':'it has died'".formatted(first));
-      case "register" -> register(first);
+      case "register" -> register(first, names.size() > 1 ? names.get(1) : "");
       case "report" ->
           writeOf(
               first,
@@ -93,6 +93,12 @@ final class WrittenWaits {
                   .formatted(registrations.get(agentOf(first))));
       default -> arrive(verb, names.isEmpty());
     }
+  }
+
+  /** Leaves the current sync point as it is. Its steps may come before or after those of others. */
+  private void moveTo(String other) {
+    id = other;
+    close();
   }
 
   private String cause(List<String> words) {
@@ -154,16 +160,17 @@ final class WrittenWaits {
     excused.clear();
   }
 
-  private void register(String process) throws IOException {
+  private void register(String process, String role) throws IOException {
     String earlier = registrations.put(agentOf(process), "w-" + (records + 1));
     writeOf(
         process,
         "register",
-        ",'number':%d%s,'session':'%s','slot':0"
+        ",'number':%d%s,'session':'%s','slot':0,'role':'%s'"
             .formatted(
                 earlier == null ? 1 : 2,
                 earlier == null ? "" : ",'replaces':'%s'".formatted(earlier),
-                process));
+                process,
+                role));
   }
 
   private void write(String kind, String fields) throws IOException {

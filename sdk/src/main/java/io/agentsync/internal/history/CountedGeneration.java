@@ -81,6 +81,24 @@ public record CountedGeneration(
         keptOpen);
   }
 
+  /** Returns it without a time in which nobody was waiting. */
+  public CountedGeneration without(Duration pauses) {
+    return new CountedGeneration(
+        standing,
+        state,
+        outcome,
+        began,
+        ended,
+        waited.map(it -> it.compareTo(pauses) > 0 ? it.minus(pauses) : Duration.ZERO),
+        openSince,
+        straggler,
+        partial,
+        participants,
+        tasks,
+        stage,
+        keptOpen);
+  }
+
   private static Map<String, Boolean> participants(Generation generation) {
     Set<String> waiting = generation.waiting();
     Map<String, Boolean> workers = new TreeMap<>();

@@ -1,9 +1,11 @@
 package io.agentsync.internal.history;
 
+import io.agentsync.internal.history.AgentSpan.Kind;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.Barrier.Departure;
 import io.agentsync.internal.syncpoint.Deadline;
 import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.PhaseAttempt;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
@@ -16,9 +18,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Says whom the agents of one wait at a barrier have waited for. <b>Each second that an agent has
@@ -34,7 +39,8 @@ import java.util.function.Function;
  *       charged to nobody, unless they were waiting for each other.
  * </ul>
  *
- * <p>All times are nanoseconds since the first record, measured as SP-11 says.
+ * <p>{@link WaitChains} then follows the agents that were missing because they were waiting
+ * elsewhere. All times are nanoseconds since the first record, measured as SP-11 says.
  */
 public final class WaitCharges {
 
@@ -82,13 +88,16 @@ public final class WaitCharges {
    * The outcome of the rule.
    *
    * @param unattended for how long nobody was waiting, because those that had been were killed
+   * @param spans when each agent was missing or waiting, sorted by the beginning
    */
-  public record Result(Map<String, Duration> charges, Duration unattended) {}
+  public record Result(Map<String, Duration> charges, Duration unattended, List<AgentSpan> spans) {}
 
   private enum State {
     REQUIRED,
     PRESENT,
     WAITING,
+    /** It counts as waiting, although its call has returned. */
+    ARRIVED,
     DEAD,
     /** It has shown no sign of life, but may have died only after the wait. */
     SILENT
@@ -102,6 +111,7 @@ public final class WaitCharges {
    * @param until when it was withdrawn, or its attempt was over
    * @param retries whether its caller would go on to the next attempt
    * @param gaveUp whether its caller has withdrawn it
+   * @param sentAway whether an abort has ended it
    */
   private record Call(
       String agent,
@@ -111,23 +121,28 @@ public final class WaitCharges {
       long until,
       boolean retries,
       boolean gaveUp,
+      boolean sentAway,
       boolean superseded) {}
 
   private final Moment origin;
   private final List<Change> changes = new ArrayList<>();
   private final List<Waiter> waiters = new ArrayList<>();
+  private final List<Call> calls = new ArrayList<>();
   private Optional<Moment> began = Optional.empty();
   private final long end;
 
   /**
-   * Follows the agents through a wait.
+   * Follows the agents through a wait at a barrier.
    *
    * @param attempts its one generation, or the attempts at a phase in their order
    */
-  public WaitCharges(List<Barrier> attempts, Moment now) {
+  public static WaitCharges of(List<Generation> attempts, Moment now) {
+    return new WaitCharges(attempts.stream().map(Barrier.class::cast).toList(), now);
+  }
+
+  private WaitCharges(List<Barrier> attempts, Moment now) {
     this.origin = attempts.get(0).first().map(Arrive::at).orElse(attempts.get(0).openedAt());
     this.end = endOf(attempts.get(attempts.size() - 1), now);
-    List<Call> calls = new ArrayList<>();
     long required = Long.MIN_VALUE;
     for (int i = 0; i < attempts.size(); i++) {
       Barrier attempt = attempts.get(i);
@@ -136,12 +151,12 @@ public final class WaitCharges {
         add(agent, State.REQUIRED, required, next);
       }
       required = next;
-      addCalls(attempt, endOf(attempt, now), calls);
+      addCalls(attempt, endOf(attempt, now));
       for (Excuse excuse : attempt.allExcuses()) {
         add(excuse.agent(), State.PRESENT, at(excuse.at()), endOfExcuse(attempts, i));
       }
     }
-    follow(calls);
+    follow();
   }
 
   private static Set<String> awaitedIn(Barrier attempt) {
@@ -182,7 +197,7 @@ public final class WaitCharges {
     return attempt.end().filter(it -> PhaseAttempt.isRepeatedAfter(it.outcome())).isPresent();
   }
 
-  private void addCalls(Barrier attempt, long over, List<Call> calls) {
+  private void addCalls(Barrier attempt, long over) {
     for (Departure left : attempt.departures()) {
       Moment arrived = left.withdrawal().arrived();
       long until = Math.min(at(left.withdrawal().at()), over);
@@ -195,9 +210,11 @@ public final class WaitCharges {
               until,
               false,
               !left.superseded(),
+              false,
               left.superseded()));
     }
     boolean retries = isRetried(attempt);
+    boolean isAborted = attempt.end().map(End::outcome).equals(Optional.of(SyncOutcome.ABORTED));
     for (Arrive claim : attempt.claims()) {
       if (attempt.counts(claim)) {
         // Without a session, nobody is there to end the generation at its deadline.
@@ -211,13 +228,14 @@ public final class WaitCharges {
                 until,
                 retries,
                 false,
+                isAborted,
                 false));
       }
     }
   }
 
   /** Goes backward, so that each call knows the next one of its agent. */
-  private void follow(List<Call> calls) {
+  private void follow() {
     calls.sort(Comparator.comparingLong(Call::from));
     Map<String, Call> later = new HashMap<>();
     for (int i = calls.size() - 1; i >= 0; i--) {
@@ -229,7 +247,9 @@ public final class WaitCharges {
         until = Math.max(until, next.from);
       }
       add(call.agent, State.PRESENT, call.from, until);
-      if (call.gaveUp || call.session.isEmpty()) {
+      if (call.session.isEmpty()) {
+        add(call.agent, State.ARRIVED, call.from, until);
+      } else if (call.gaveUp) {
         add(call.agent, State.WAITING, call.from, until);
       } else if (until > call.from) {
         boolean replaced = call.superseded || (next != null && !continues);
@@ -257,11 +277,15 @@ public final class WaitCharges {
   }
 
   private long at(Moment moment) {
-    Duration since = origin.until(moment).orElse(null);
-    return nanos(since == null ? Duration.between(origin.wall(), moment.wall()) : since);
+    return between(origin, moment);
   }
 
-  private static long nanos(Duration time) {
+  static long between(Moment from, Moment to) {
+    Duration since = from.until(to).orElse(null);
+    return nanos(since == null ? Duration.between(from.wall(), to.wall()) : since);
+  }
+
+  static long nanos(Duration time) {
     long seconds = Math.max(-MOST_SECONDS, Math.min(time.getSeconds(), MOST_SECONDS));
     return seconds * 1_000_000_000 + time.getNano();
   }
@@ -271,9 +295,33 @@ public final class WaitCharges {
     return began.map(Moment::wall);
   }
 
-  /** Returns the time from the first arrival to the end. */
+  /** Returns the moment from which its times count. */
+  public Moment origin() {
+    return origin;
+  }
+
+  /** Returns the time from the first arrival to the end, without the {@link #pauses}. */
   public Duration length() {
-    return Duration.ofNanos(began.map(first -> Math.max(0, end - at(first))).orElse(0L));
+    long all = began.map(first -> end - at(first)).orElse(0L);
+    return Duration.ofNanos(Math.max(0, all - pauses().toNanos()));
+  }
+
+  /**
+   * Returns the time in which everyone had withdrawn, or had been sent away by an abort, as while a
+   * team is stopped.
+   */
+  public Duration pauses() {
+    long pauses = 0;
+    Call last = null;
+    for (Call call : calls) {
+      pauses += pauseAfter(last, call.from);
+      last = last == null || call.until >= last.until ? call : last;
+    }
+    return Duration.ofNanos(pauses + pauseAfter(last, end));
+  }
+
+  private static long pauseAfter(@Nullable Call last, long next) {
+    return last != null && (last.gaveUp || last.sentAway) ? Math.max(0, next - last.until) : 0;
   }
 
   public List<Waiter> waiters() {
@@ -304,23 +352,75 @@ public final class WaitCharges {
     Sweep sweep = new Sweep();
     all.forEach(sweep::apply);
     sweep.finish(end);
-    return new Result(sweep.charges(roots), rounded(sweep.unattended));
+    return new Result(sweep.charges(roots), rounded(sweep.unattended), spans(sweep));
+  }
+
+  private List<AgentSpan> spans(Sweep sweep) {
+    if (calls.isEmpty()) {
+      return List.of();
+    }
+    Map<String, NavigableSet<Long>> arrivals = new HashMap<>();
+    calls.forEach(it -> arrivals.computeIfAbsent(it.agent, any -> new TreeSet<>()).add(it.from));
+    List<AgentSpan> spans = new ArrayList<>();
+    sweep.accounts.forEach(
+        (agent, account) -> {
+          for (int i = 0; i < account.turns.size(); i++) {
+            Turn turn = account.turns.get(i);
+            // A required agent is missing since forever.
+            long from = Math.max(turn.at, calls.get(0).from);
+            long until = i + 1 < account.turns.size() ? account.turns.get(i + 1).at : end;
+            if (turn.kind != null && from < until) {
+              NavigableSet<Long> own = turn.kind == Kind.MISSING ? arrivals.get(agent) : null;
+              Long arrived = own == null ? null : own.higher(from);
+              spans.add(
+                  new AgentSpan(
+                      agent, turn.kind, from, until, arrived == null ? AgentSpan.NEVER : arrived));
+            }
+          }
+        });
+    spans.sort(Comparator.comparingLong(AgentSpan::from));
+    return spans;
   }
 
   private static Duration rounded(double nanos) {
     return Duration.ofNanos(Math.round(nanos));
   }
 
+  /** The beginning of a span, or of a time in which an agent is neither missing nor waiting. */
+  private record Turn(long at, @Nullable Kind kind) {}
+
   /** What one agent is doing, and what it has added up to. */
   private static final class Account {
     int required;
     int present;
     int calls;
+    int returnedCalls;
     double waited;
     double charged;
+    final List<Turn> turns = new ArrayList<>(3);
 
     boolean isMissing() {
       return required > 0 && present == 0;
+    }
+
+    /** Of several changes at the same time, only the result counts. */
+    void noteTurn(long at) {
+      if (!turns.isEmpty() && turns.get(turns.size() - 1).at == at) {
+        turns.remove(turns.size() - 1);
+      }
+      Kind kind = kind();
+      if (turns.isEmpty() || turns.get(turns.size() - 1).kind != kind) {
+        turns.add(new Turn(at, kind));
+      }
+    }
+
+    private @Nullable Kind kind() {
+      if (calls > 0) {
+        return Kind.WAITING;
+      } else if (returnedCalls > 0) {
+        return Kind.ARRIVED;
+      }
+      return isMissing() ? Kind.MISSING : null;
     }
   }
 
@@ -367,14 +467,16 @@ public final class WaitCharges {
         case REQUIRED -> account.required += change.by;
         case PRESENT -> account.present += change.by;
         case WAITING -> account.calls += change.by;
+        case ARRIVED -> account.returnedCalls += change.by;
         case DEAD -> dead += change.by;
         case SILENT -> silent += change.by;
       }
       count(account, 1);
+      account.noteTurn(change.at);
     }
 
     private void count(Account account, int sign) {
-      if (account.calls > 0) {
+      if (account.calls + account.returnedCalls > 0) {
         waiting += sign;
         account.waited -= sign * attended;
       }

@@ -5,11 +5,11 @@ import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.history.CountedGeneration;
 import io.agentsync.internal.history.NotableWaits;
+import io.agentsync.internal.history.WaitChains;
 import io.agentsync.internal.history.WaitCharges;
 import io.agentsync.internal.history.WaitCharges.Roots;
 import io.agentsync.internal.history.WaitCharges.Waiter;
 import io.agentsync.internal.inspect.WaiterLives.Suspect;
-import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
@@ -48,12 +48,14 @@ final class ChargeCollector {
   private final WaiterLives lives;
   private final Moment now;
   private final Consumer<ChargedWait> results;
+  private final WaitChains chains;
   private final List<Uncharged> aside = new ArrayList<>();
 
   ChargeCollector(WaiterLives lives, Moment now, Consumer<ChargedWait> results) {
     this.lives = lives;
     this.now = now;
     this.results = results;
+    this.chains = new WaitChains(results);
   }
 
   void add(JoinedWait wait) {
@@ -64,8 +66,7 @@ final class ChargeCollector {
       ofGather(wait).ifPresent(results);
       return;
     }
-    WaitCharges charges =
-        new WaitCharges(wait.attempts().stream().map(Barrier.class::cast).toList(), now);
+    WaitCharges charges = WaitCharges.of(wait.attempts(), now);
     Roots roots = wait.failure().map(ChargeCollector::roots).orElse(Roots.NONE);
     charges
         .began()
@@ -76,6 +77,7 @@ final class ChargeCollector {
   /** Passes on the remaining waits. */
   void finish() {
     chargeThoseAside();
+    chains.finish();
   }
 
   private static Roots roots(Failed failure) {
@@ -110,7 +112,11 @@ final class ChargeCollector {
 
   private void charge(Uncharged wait, Function<Waiter, Optional<WaitCharges.LastSign>> killed) {
     WaitCharges.Result result = wait.charges.charge(wait.roots, killed);
-    results.accept(new ChargedWait(wait.heading, result.charges(), result.unattended()));
+    chains.add(
+        new ChargedWait(wait.heading, result.charges(), result.unattended()),
+        wait.charges.origin(),
+        wait.roots,
+        result.spans());
   }
 
   /**

@@ -7,6 +7,7 @@ import io.agentsync.internal.history.CostTally;
 import io.agentsync.internal.history.CountedGeneration;
 import io.agentsync.internal.history.MemberChanges;
 import io.agentsync.internal.history.Statistics;
+import io.agentsync.internal.history.WaitCharges;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
@@ -356,6 +357,9 @@ public final class StatisticsCollector {
         return;
       }
       Generation last = attempts.get(attempts.size() - 1);
+      if (attempts.size() > 1) {
+        counted = counted.without(WaitCharges.of(attempts, time.now()).pauses());
+      }
       if (counts(last)) {
         generations.add(counted);
       }

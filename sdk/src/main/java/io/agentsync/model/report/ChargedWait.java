@@ -70,6 +70,10 @@ public record ChargedWait(Heading heading, Map<String, Duration> charges, Durati
     }
   }
 
+  public ChargedWait with(Map<String, Duration> otherCharges) {
+    return new ChargedWait(heading, otherCharges, unattended);
+  }
+
   public ChargedWait because(CauseKind kind) {
     return new ChargedWait(heading.because(kind), charges, unattended);
   }

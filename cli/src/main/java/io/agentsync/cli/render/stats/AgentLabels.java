@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** Decides which agents share a row in the statistics for people, and what the row is called. */
 public record AgentLabels(
@@ -31,6 +32,11 @@ public record AgentLabels(
 
   /** The number of rows that a table of the statistics shows. */
   private static final int MOST_NAMES = 10;
+
+  /**
+   * The default role is the name of the agent's class, and no record says that it was not chosen.
+   */
+  private static final Pattern CLASS_NAME = Pattern.compile("\\p{Lu}\\p{javaJavaIdentifierPart}*");
 
   public static AgentLabels of(WaitHistory history, AgentRoles roles) {
     return new AgentLabels(
@@ -138,6 +144,12 @@ public record AgentLabels(
       }
     }
     return shared;
+  }
+
+  /** Returns an agent's role, or the empty string if it may only have the default. */
+  String chosenRole(ScopedName agent) {
+    String role = role(agent);
+    return CLASS_NAME.matcher(role).matches() ? "" : role;
   }
 
   private String role(ScopedName agent) {
