@@ -79,6 +79,12 @@ public record ProgressMark(
   /** A shorter pause is ordinary, and may end before the agent has even been sampled. */
   private static final Duration STALLED_AFTER = Duration.ofSeconds(10);
 
+  /**
+   * A member updates the note of its wait within a second. If it still notes a wait so long after
+   * the phase began, it really is in that wait, for example because it cannot write to the store.
+   */
+  private static final Duration NOTE_LAGS = Duration.ofSeconds(3);
+
   /** Returns the progress of the agents of a job, or of those outside jobs. */
   public ProgressMark in(Scope other) {
     return new ProgressMark(
@@ -123,7 +129,10 @@ public record ProgressMark(
    * if another process waits for the agent, as {@code sync-diag sync} does under {@code exec}.
    */
   public AgentInfo withWait(AgentInfo agent) {
-    Optional<String> syncId = waitingAt(agent);
+    return withWait(agent, waitingAt(agent));
+  }
+
+  private static AgentInfo withWait(AgentInfo agent, Optional<String> syncId) {
     return syncId.equals(agent.waitingAt())
         ? agent
         : new AgentInfo(
@@ -142,6 +151,35 @@ public record ProgressMark(
             agent.needs(),
             agent.needsSince(),
             agent.proposal());
+  }
+
+  /**
+   * Returns when a member's team began its current phase, if the member's heartbeat still notes the
+   * wait at an earlier phase. That may be the same sync point in an earlier round.
+   */
+  public Optional<Instant> releasedAt(AgentEntry agent) {
+    String id = agent.info().agentId();
+    String noted = agent.info().waitingAt().orElse(null);
+    if (noted == null) {
+      return Optional.empty();
+    }
+    for (Team team : teams) {
+      if (team.scope().equals(agent.worksIn())
+          && team.includes(id)
+          && team.phases().contains(noted)) {
+        boolean arrived = team.waitingSince().isPresent() && !team.missing().contains(id);
+        return arrived && noted.equals(team.phase())
+            ? Optional.empty()
+            : team.phaseBegan().filter(it -> agent.info().lastSeen().isBefore(it.plus(NOTE_LAGS)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Does the same as {@link #withWait}, but ignores a member's note of an earlier phase. */
+  public AgentInfo withCurrentWait(AgentEntry agent) {
+    return withWait(
+        releasedAt(agent).isPresent() ? withWait(agent.info(), Optional.empty()) : agent.info());
   }
 
   /** Returns the sync point at which a running agent is waiting. */
@@ -222,6 +260,18 @@ public record ProgressMark(
       return Table.cell("waiting");
     }
     return Table.cell(tone(agent), worded(agent, "quiet for %s", "%s ago", "now").orElse("-"));
+  }
+
+  /** Returns the same cell by the {@linkplain #withCurrentWait current wait}. */
+  public Table.Cell currentCell(AgentEntry agent) {
+    AgentInfo current = withCurrentWait(agent);
+    Instant released = releasedAt(agent).orElse(null);
+    if (released == null || current.waitingAt().isPresent()) {
+      return cell(current);
+    }
+    // Its activity may be as old as its note, and would make the wait look like a hang.
+    return Table.cell(
+        released.plusSeconds(1).isAfter(readAt) ? "now" : TimeText.ago(released, readAt));
   }
 
   /** Returns what the samples show an agent doing, as a lowercase clause. */

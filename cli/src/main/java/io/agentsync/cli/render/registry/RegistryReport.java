@@ -369,14 +369,12 @@ public record RegistryReport(
     columns.add(new Column<>("STATUS", this::status));
     columns.add(new Column<>("LAST SEEN", this::lastSeen));
     columns.add(new Column<>("PROGRESS", this::progressCell));
-    if (any(AgentInfo::waitingAt)) {
+    if (agents.stream().anyMatch(agent -> waitingAt(agent).isPresent())) {
       columns.add(
           new Column<>(
               "WAITING AT",
               agent ->
-                  name(
-                      Tone.PLAIN,
-                      agent.info().waitingAt().map(agent.worksIn()::shortName).orElse("-"))));
+                  name(Tone.PLAIN, waitingAt(agent).map(agent.worksIn()::shortName).orElse("-"))));
     }
     if (any(AgentInfo::needs)) {
       columns.add(new Column<>("NEEDS", agent -> text(agent.info().needs())));
@@ -443,7 +441,12 @@ public record RegistryReport(
   private Table.Cell progressCell(AgentEntry agent) {
     return progress.isSuspended(agent)
         ? Table.cell(Tone.BAD, ProgressMark.SUSPENDED)
-        : progress.around(agent).cell(agent.info());
+        : progress.around(agent).currentCell(agent);
+  }
+
+  /** Notes of different phases would make a healthy team look deadlocked. */
+  private Optional<String> waitingAt(AgentEntry agent) {
+    return progress.around(agent).withCurrentWait(agent).waitingAt();
   }
 
   private Table.Cell status(AgentEntry agent) {
@@ -461,8 +464,9 @@ public record RegistryReport(
       return Table.cell("applying as a guest");
     }
     Tone tone = agent.info().status() == AgentStatus.ERROR ? Tone.BAD : Tone.PLAIN;
+    ProgressMark own = progress.around(agent);
     return Table.cell(
-        tone, progress.around(agent).work(agent.info()).orElse(agent.info().status().name()));
+        tone, own.work(own.withCurrentWait(agent)).orElse(agent.info().status().name()));
   }
 
   /** The action of a member ends with its round. */
