@@ -41,6 +41,7 @@ final class Mail {
 
   private final String store;
   private final Scope checked;
+  private final List<String> downTeams = new ArrayList<>();
   private final List<Line> lines = new ArrayList<>();
   private final Set<String> diagnoses = new LinkedHashSet<>();
   private final List<HealthProblem> agents = new ArrayList<>();
@@ -53,6 +54,7 @@ final class Mail {
   }
 
   void add(Changes changes, MailLines words) {
+    downTeams.addAll(words.downTeams(changes.news()));
     words.lines(changes.news()).forEach(it -> lines.add(new Line(words.of(it), it.size())));
     for (News news : changes.news()) {
       HealthProblem problem = news.incident().problem();
@@ -92,9 +94,10 @@ final class Mail {
   List<CharSequence> lines() {
     List<CharSequence> mail = new ArrayList<>();
     mail.add("Store: " + store);
+    mail.addAll(downTeams);
     List<String> steps = nextSteps();
     // The store and the number of further lines take one line each.
-    int room = MOST_LINES - 2 - Math.max(1, steps.size());
+    int room = MOST_LINES - 2 - downTeams.size() - Math.max(1, steps.size());
     List<Line> shown = new ArrayList<>(lines);
     List<Line> cut =
         lines.stream().sorted(Comparator.comparing(Line::cutFirst)).skip(room).toList();

@@ -2,11 +2,13 @@ package io.agentsync.cli.changes;
 
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.cli.render.stats.AgentAlarms;
+import io.agentsync.cli.render.stats.DownTeams;
 import io.agentsync.cli.render.stats.HeldUpProblems;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.internal.alert.Changes.AllClear;
 import io.agentsync.internal.alert.Changes.News;
+import io.agentsync.internal.alert.Changes.Standing;
 import io.agentsync.internal.alert.CheckResult;
 import io.agentsync.internal.alert.Memory.Words;
 import io.agentsync.internal.alert.ProblemKey;
@@ -100,6 +102,16 @@ final class MailLines {
         problem.kind() == Kind.AGENT
             ? AgentAlarms.command(problem, problem.scope())
             : "explain " + problem.id() + ScopeOption.of(problem.scope()));
+  }
+
+  /** Returns the lines on the teams that have a new alarm, and no running member. */
+  List<String> downTeams(List<News> news) {
+    List<Incident> alarms =
+        news.stream()
+            .filter(it -> it.standing() == Standing.COUNTS && !it.worse())
+            .map(News::incident)
+            .toList();
+    return DownTeams.lines("Team", alarms, check.found().points(), check.unreadable());
   }
 
   /** Returns the news of each line, in the order of the mail. */

@@ -15,6 +15,7 @@ import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.stats.AgentAlarms;
 import io.agentsync.cli.render.stats.AgentRoles;
+import io.agentsync.cli.render.stats.DownTeams;
 import io.agentsync.cli.render.stats.HealthSummary;
 import io.agentsync.cli.render.stats.HeldUpProblems;
 import io.agentsync.cli.render.stats.NagiosLine;
@@ -190,7 +191,9 @@ final class StatsCommand extends Subcommand<Object> {
           report(synchronizer, reports, agents, survey, verdict, checks, points, since, call);
       List<HealthProblem> unhealthy = report.unhealthy().orElse(List.of());
       if (checks && call.quiet() && call.forPeople()) {
-        printUnhealthy(synchronizer.location(), unhealthy, report.heldUp(), points);
+        List<String> downTeams =
+            DownTeams.lines("team", verdict.orElseThrow().incidents(), points, report.problems());
+        printUnhealthy(synchronizer.location(), downTeams, unhealthy, report.heldUp(), points);
       } else {
         call.answers().print(report);
       }
@@ -246,7 +249,11 @@ final class StatsCommand extends Subcommand<Object> {
   }
 
   private void printUnhealthy(
-      String store, List<HealthProblem> unhealthy, HeldUpProblems heldUp, List<WaitStatus> points) {
+      String store,
+      List<String> downTeams,
+      List<HealthProblem> unhealthy,
+      HeldUpProblems heldUp,
+      List<WaitStatus> points) {
     List<String> steps = new ArrayList<>(AgentAlarms.commands(unhealthy, call.scope()));
     if (unhealthy.stream().anyMatch(it -> it.kind() != HealthProblem.Kind.AGENT)
         && !AgentAlarms.areMany(unhealthy)) {
@@ -260,8 +267,9 @@ final class StatsCommand extends Subcommand<Object> {
             .limit(1)
             .toList();
     ShownNames names = ShownNames.of(points);
-    int room = MOST_LINES - 2 - steps.size() - advice.size();
+    int room = MOST_LINES - 2 - downTeams.size() - steps.size() - advice.size();
     HealthSummary summary = HealthSummary.of(unhealthy, heldUp, room, call.now());
+    downTeams.forEach(it -> call.messages().printError(it));
     summary.rows().forEach(each -> call.messages().printError(each.sentence(names)));
     if (summary.hidden() > 0) {
       call.messages().printError("and %d more".formatted(summary.hidden()));

@@ -11,6 +11,7 @@ import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,9 +22,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.Function;
 
 /** Says where each team is, above the sync points that are its phases. */
 public final class TeamLines {
+
+  /** What every output says of a team that is not {@linkplain Team#running running}. */
+  public static final String NOT_RUNNING = "no member is running";
 
   private static final int MOST_TEAMS = 3;
   private static final int MOST_NAMES = 4;
@@ -76,13 +81,9 @@ public final class TeamLines {
     ShortScopes scopes = ShortScopes.of(points, style);
     List<String> lines = new ArrayList<>();
     for (Team team : teams.subList(0, Math.min(most, teams.size()))) {
-      String place =
-          team.scope().run().isEmpty()
-              ? ""
-              : " in " + team.scope().noun() + " " + scopes.name(team.scope());
       lines.addAll(
           style.wrap(
-              style.paint(Tone.STRONG, "Team " + Phrases.first(team.members(), MOST_NAMES) + place)
+              style.paint(Tone.STRONG, "Team " + name(team, scopes::name))
                   + style.plain(
                       guests(team)
                           + ": "
@@ -97,6 +98,13 @@ public final class TeamLines {
       lines.add(style.paint(Tone.MUTED, "and " + Phrases.count(teams.size() - most, "more team")));
     }
     return lines;
+  }
+
+  /** Returns words such as {@code ann, bob in job 7}. */
+  public static String name(Team team, Function<Scope, String> scopeName) {
+    Scope scope = team.scope();
+    return Phrases.first(team.members(), MOST_NAMES)
+        + (scope.run().isEmpty() ? "" : " in " + scope.noun() + " " + scopeName.apply(scope));
   }
 
   /** Returns the {@link #lines}, followed by an empty line if there are any. */
@@ -161,10 +169,10 @@ public final class TeamLines {
           .formatted(
               Phrases.some(team.failed()),
               team.failed().size() == 1 ? "has" : "have",
-              team.running() ? "" : "; no member is running");
+              team.running() ? "" : "; " + NOT_RUNNING);
     }
     if (!team.running()) {
-      return "no member is running";
+      return NOT_RUNNING;
     }
     if (team.waitingSince().isPresent() && !team.missing().isEmpty()) {
       Sleeps sleeps =

@@ -145,8 +145,8 @@ class HealthSituationsTest {
   /** Returns the first words of the lines that report something. */
   static String kinds(String mail) {
     return mail.lines()
+        .filter(it -> !MailLine.isContext(it))
         .map(it -> it.split(":| \\(", -1)[0])
-        .filter(it -> !it.equals("Store") && !it.equals("What to do"))
         .collect(Collectors.joining("+"));
   }
 }

@@ -21,10 +21,12 @@ record MailLine(String word, String text, long at) {
   private static final Pattern JOB = Pattern.compile("\\bjob ([\\w-]+)[):]");
 
   static List<MailLine> of(List<String> lines, long at) {
-    return lines.stream()
-        .filter(it -> !it.matches("(Store|What to do): .*"))
-        .map(it -> of(it, at))
-        .toList();
+    return lines.stream().filter(it -> !isContext(it)).map(it -> of(it, at)).toList();
+  }
+
+  /** Returns whether a line only accompanies the alarms and all-clears. */
+  static boolean isContext(String line) {
+    return line.matches("(Store|What to do): .*|Team .*: no member is running");
   }
 
   private static MailLine of(String line, long at) {

@@ -183,10 +183,7 @@ final class StoryRun {
   private void check() throws Exception {
     Tool.Ran cron = run("stats --check --changes" + plot.setting.checkOptions());
     List<String> mail =
-        (cron.out() + cron.err())
-            .lines()
-            .filter(it -> !it.matches("(Store|What to do): .*"))
-            .toList();
+        (cron.out() + cron.err()).lines().filter(it -> !MailLine.isContext(it)).toList();
     mail.forEach(it -> log.append("\n    ").append(it));
     log.append(mail.isEmpty() ? "" : "\n  ");
 
