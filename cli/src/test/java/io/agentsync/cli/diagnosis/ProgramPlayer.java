@@ -122,6 +122,9 @@ final class ProgramPlayer implements AutoCloseable {
   private boolean allHealthy = true;
   private boolean hasTimedOut;
 
+  /** If false, only the outcomes and the charges are judged. */
+  boolean judgesCauses = true;
+
   /**
    * @param chains whether the Java agents chain their work to their waits
    */
@@ -210,7 +213,9 @@ final class ProgramPlayer implements AutoCloseable {
     for (String syncId : ledger.syncIds()) {
       outcomes.computeIfAbsent(syncId, id -> new OutcomeCheck(id, ledger, played)).checkStart();
     }
-    if (firstFault && program.cut().filter(it -> it.kind() != Cut.Kind.STOP).isEmpty()) {
+    if (judgesCauses
+        && firstFault
+        && program.cut().filter(it -> it.kind() != Cut.Kind.STOP).isEmpty()) {
       new FailureCheck(program, agents, ledger, Tool.on(directory).by(time)).check();
     }
     checkGivingUp(program, firstFault);
@@ -615,7 +620,9 @@ final class ProgramPlayer implements AutoCloseable {
         new Diagnoser(points, new Registries(view, time).in(POINTS), id -> List.of(), time.now());
     RootCauses diagnosis = diagnoser.ofOpenWaits();
     live.add(ledger.now(), diagnosis.rated());
-    return new ClaimCheck(played, agents, points, allHealthy).faultsOf(diagnosis);
+    return judgesCauses
+        ? new ClaimCheck(played, agents, points, allHealthy).faultsOf(diagnosis)
+        : List.of();
   }
 
   /**

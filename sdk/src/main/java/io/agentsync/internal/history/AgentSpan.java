@@ -14,7 +14,7 @@ public record AgentSpan(String agent, Kind kind, long from, long until, long arr
   public enum Kind {
     MISSING,
     WAITING,
-    /** It counts as waiting, but its call has returned immediately, as {@code arrive} does. */
+    /** It counts as waiting, but passes nothing on, like the caller of {@code arrive}. */
     ARRIVED
   }
 }

@@ -2,6 +2,7 @@ package io.agentsync.internal.history;
 
 import io.agentsync.internal.history.AgentSpan.Kind;
 import io.agentsync.internal.history.WaitCharges.Roots;
+import io.agentsync.model.Domain;
 import io.agentsync.model.Moment;
 import io.agentsync.model.report.ChargedWait;
 import io.agentsync.model.text.Scope;
@@ -30,8 +31,8 @@ import java.util.function.Consumer;
  * </ul>
  *
  * <p>This class finds the {@link Link}s between waits, and {@link LinkedWaits} moves the shares. A
- * wait may be linked to any other, so all stay in memory until {@link #finish}. This class is not
- * thread-safe.
+ * wait may be linked to any other, so all stay in memory until {@link #finish}, or until they fill
+ * a quarter of the heap. This class is not thread-safe.
  */
 public final class WaitChains {
 
@@ -40,8 +41,9 @@ public final class WaitChains {
   /** How much the times of two waits may be off, unless they were read from the same clock. */
   private static final long SKEW_NANOS = Duration.ofMillis(10).toNanos();
 
-  /** With its share of a wait, a span takes about 100 bytes, so these fill a third of the heap. */
-  private static final long MOST_SPANS = Runtime.getRuntime().maxMemory() / 300;
+  private static final long BYTES_PER_WAIT = 500;
+  private static final long BYTES_PER_SPAN = 70;
+  private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
   /** One wait at a barrier. */
   static final class Node {
@@ -90,7 +92,8 @@ public final class WaitChains {
   private final Consumer<ChargedWait> results;
   private final Map<Scope, List<Node>> byScope = new LinkedHashMap<>();
   private final Map<String, String> names = new HashMap<>();
-  private long spans;
+  private final Map<Optional<Domain>, Optional<Domain>> domains = new HashMap<>();
+  private long bytes;
 
   public WaitChains(Consumer<ChargedWait> results) {
     this.results = results;
@@ -98,7 +101,13 @@ public final class WaitChains {
 
   /** Takes a wait at a barrier. Waits may come in any order. */
   public void add(ChargedWait wait, Moment origin, Roots roots, List<AgentSpan> ofAgents) {
-    // Each record has its own copy of a name, which would double the memory.
+    if (ofAgents.isEmpty()) {
+      results.accept(wait);
+      return;
+    }
+    // Each record has its own copies of names, which would double the memory.
+    Optional<Domain> domain = domains.computeIfAbsent(origin.domain(), it -> it);
+    Moment began = new Moment(origin.wall(), domain, origin.nanos());
     Map<String, Duration> charges = new HashMap<>();
     wait.charges().forEach((agent, time) -> charges.put(shared(agent), time));
     List<AgentSpan> kept =
@@ -110,9 +119,9 @@ public final class WaitChains {
             .toList();
     byScope
         .computeIfAbsent(wait.heading().name().scope(), any -> new ArrayList<>())
-        .add(new Node(wait.with(Map.copyOf(charges)), origin, roots, kept));
-    spans += kept.size() + 2;
-    if (spans > MOST_SPANS) {
+        .add(new Node(wait.with(Map.copyOf(charges)), began, roots, kept));
+    bytes += BYTES_PER_WAIT + BYTES_PER_SPAN * kept.size();
+    if (bytes > MOST_BYTES) {
       // It is better to lose the links to the later waits than to run out of memory.
       finish();
     }
@@ -137,7 +146,7 @@ public final class WaitChains {
       }
     }
     byScope.clear();
-    spans = 0;
+    bytes = 0;
   }
 
   /**
@@ -147,7 +156,7 @@ public final class WaitChains {
   private static void placeOnOneClock(List<Node> nodes) {
     nodes.sort(Comparator.comparing(it -> it.origin.wall()));
     Moment first = nodes.get(0).origin;
-    Map<Optional<?>, Node> latestByClock = new HashMap<>();
+    Map<Optional<Domain>, Node> latestByClock = new HashMap<>();
     for (Node node : nodes) {
       node.base = WaitCharges.nanos(Duration.between(first.wall(), node.origin.wall()));
       Node earlier = latestByClock.put(node.origin.domain(), node);
@@ -205,7 +214,7 @@ public final class WaitChains {
 
   /** The spans of a wait are sorted by their beginnings. */
   private static long start(Node node) {
-    return node.base + (node.spans.isEmpty() ? 0 : node.spans.get(0).from());
+    return node.base + node.spans.get(0).from();
   }
 
   /** Returns the links of all waits that are connected to one, and removes them from the waits. */

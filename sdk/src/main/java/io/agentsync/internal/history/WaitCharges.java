@@ -96,7 +96,7 @@ public final class WaitCharges {
     REQUIRED,
     PRESENT,
     WAITING,
-    /** It counts as waiting, although its call has returned. */
+    /** See {@link Kind#ARRIVED}. */
     ARRIVED,
     DEAD,
     /** It has shown no sign of life, but may have died only after the wait. */
@@ -130,6 +130,7 @@ public final class WaitCharges {
   private final List<Call> calls = new ArrayList<>();
   private Optional<Moment> began = Optional.empty();
   private final long end;
+  private final boolean isPhase;
 
   /**
    * Follows the agents through a wait at a barrier.
@@ -143,6 +144,7 @@ public final class WaitCharges {
   private WaitCharges(List<Barrier> attempts, Moment now) {
     this.origin = attempts.get(0).first().map(Arrive::at).orElse(attempts.get(0).openedAt());
     this.end = endOf(attempts.get(attempts.size() - 1), now);
+    this.isPhase = attempts.get(attempts.size() - 1).asPhase().isPresent();
     long required = Long.MIN_VALUE;
     for (int i = 0; i < attempts.size(); i++) {
       Barrier attempt = attempts.get(i);
@@ -343,7 +345,10 @@ public final class WaitCharges {
           sign == null
               ? until
               : Math.min(until, from + nanos(waiter.arrived.elapsedUntil(sign.at)));
-      add(all, waiter.agent, State.WAITING, from, alive);
+      // A last sign of life may be an arrival elsewhere, and must not look like the end of the
+      // wait.
+      boolean mayPassOn = alive >= until || isPhase;
+      add(all, waiter.agent, mayPassOn ? State.WAITING : State.ARRIVED, from, alive);
       if (sign != null && alive < until) {
         add(all, waiter.agent, sign.diedWaiting ? State.DEAD : State.SILENT, alive, end);
       }
@@ -394,7 +399,7 @@ public final class WaitCharges {
     int required;
     int present;
     int calls;
-    int returnedCalls;
+    int looseCalls;
     double waited;
     double charged;
     final List<Turn> turns = new ArrayList<>(3);
@@ -417,7 +422,7 @@ public final class WaitCharges {
     private @Nullable Kind kind() {
       if (calls > 0) {
         return Kind.WAITING;
-      } else if (returnedCalls > 0) {
+      } else if (looseCalls > 0) {
         return Kind.ARRIVED;
       }
       return isMissing() ? Kind.MISSING : null;
@@ -467,7 +472,7 @@ public final class WaitCharges {
         case REQUIRED -> account.required += change.by;
         case PRESENT -> account.present += change.by;
         case WAITING -> account.calls += change.by;
-        case ARRIVED -> account.returnedCalls += change.by;
+        case ARRIVED -> account.looseCalls += change.by;
         case DEAD -> dead += change.by;
         case SILENT -> silent += change.by;
       }
@@ -476,7 +481,7 @@ public final class WaitCharges {
     }
 
     private void count(Account account, int sign) {
-      if (account.calls + account.returnedCalls > 0) {
+      if (account.calls + account.looseCalls > 0) {
         waiting += sign;
         account.waited -= sign * attended;
       }
