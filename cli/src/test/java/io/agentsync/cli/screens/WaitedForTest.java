@@ -93,6 +93,16 @@ class WaitedForTest {
   }
 
   @Test
+  void anAgentWithABacklogPassesOnOnlyAFewOfItsShares() throws IOException {
+    waits.play("team b c; phases p; 0 b; 11 c; team a b");
+    for (int i = 0; i < 30; i++) {
+      waits.play("at item%d; 1 a; 11 b".formatted(i));
+    }
+
+    assertThat(charges(waits.tool().run("stats", "--json").json())).isEqualTo("c 211, b 100");
+  }
+
+  @Test
   void aLongWaitIsForThePartnerThatHasCrashed() throws IOException {
     waits.play(QUICK_ROUNDS + "; 4 register c; 10 a; 19 register c2; 20.2 b; 20.2 c2");
     Tool tool = waits.play("at q; team b c; 10 b; 20 c2").tool();

@@ -16,6 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.function.Consumer;
 
 /**
@@ -27,7 +29,7 @@ import java.util.function.Consumer;
  *   <li>The other wait is a phase, or has ended at most a second before the agent arrived here. Any
  *       other may have run in the background.
  *   <li>A failed wait keeps its roots, and they also get the shares that are passed on to it.
- *   <li>Nothing is passed on into a cycle.
+ *   <li>Nothing is passed on into a cycle, or by an agent in more than 20 waits at once.
  * </ul>
  *
  * <p>This class finds the {@link Link}s between waits, and {@link LinkedWaits} moves the shares. A
@@ -40,6 +42,9 @@ public final class WaitChains {
 
   /** How much the times of two waits may be off, unless they were read from the same clock. */
   private static final long SKEW_NANOS = Duration.ofMillis(10).toNanos();
+
+  /** Keeps a backlog of waits for one agent from taking quadratic time and memory. */
+  private static final int MOST_WAITS_AT_ONCE = 20;
 
   private static final long BYTES_PER_WAIT = 500;
   private static final long BYTES_PER_SPAN = 70;
@@ -170,26 +175,35 @@ public final class WaitChains {
   private static void link(List<Node> nodes) {
     List<Node> inOrder = new ArrayList<>(nodes);
     inOrder.sort(Comparator.comparingLong(WaitChains::start));
-    Map<String, List<Placed>> missing = new HashMap<>();
-    Map<String, List<Placed>> waiting = new HashMap<>();
+    Map<String, Queue<Placed>> missing = new HashMap<>();
+    Map<String, Queue<Placed>> waiting = new HashMap<>();
     for (Node node : inOrder) {
-      long start = start(node);
       for (AgentSpan span : node.spans) {
         boolean isMissing = span.kind() == Kind.MISSING;
         if (isMissing ? !node.roots.agents().isEmpty() : span.kind() != Kind.WAITING) {
           continue;
         }
         Placed placed = new Placed(node, span);
-        (isMissing ? missing : waiting)
-            .computeIfAbsent(span.agent(), any -> new ArrayList<>())
-            .add(placed);
-        List<Placed> opposite = (isMissing ? waiting : missing).get(span.agent());
-        if (opposite != null) {
-          opposite.removeIf(it -> it.until() <= start);
+        Queue<Placed> same = stillOpen(isMissing ? missing : waiting, span.agent(), start(node));
+        Queue<Placed> opposite =
+            stillOpen(isMissing ? waiting : missing, span.agent(), start(node));
+        same.add(placed);
+        if (Math.max(same.size(), opposite.size()) <= MOST_WAITS_AT_ONCE) {
           opposite.forEach(it -> link(isMissing ? placed : it, isMissing ? it : placed));
         }
       }
     }
+  }
+
+  private static Queue<Placed> stillOpen(
+      Map<String, Queue<Placed>> byAgent, String agent, long at) {
+    Queue<Placed> spans =
+        byAgent.computeIfAbsent(
+            agent, any -> new PriorityQueue<>(Comparator.comparingLong(Placed::until)));
+    while (!spans.isEmpty() && spans.element().until() <= at) {
+      spans.remove();
+    }
+    return spans;
   }
 
   private static void link(Placed missing, Placed waiting) {

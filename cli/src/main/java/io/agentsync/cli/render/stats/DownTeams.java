@@ -83,6 +83,12 @@ public final class DownTeams {
         problem.kind() == HealthProblem.Kind.AGENT ? Set.of(problem.id()) : problem.agents();
     return agents.stream()
         .flatMap(it -> Team.ofMember(ScopedName.ofAgent(it, alarm.run()), teams).stream())
+        // A team that has finished its rounds has nothing to do with a member's later barriers.
+        .filter(
+            it ->
+                problem.kind() == HealthProblem.Kind.AGENT
+                    || it.isActive()
+                    || !it.failed().isEmpty())
         .findFirst();
   }
 }
