@@ -230,7 +230,8 @@ final class ChargeCheck {
     List<Wait> others = waitsThatHeldUp(agent, here, tick);
     boolean mayBeWaiting =
         !others.isEmpty()
-            || waits.stream().anyMatch(it -> it != here && names(it.killed()).contains(agent));
+            || waits.stream()
+                .anyMatch(it -> !it.equals(here) && names(it.killed()).contains(agent));
     if (!mayBeWaiting) {
       add(agent, share);
     } else if (isDisturbed(tick) || leadsToACycle(here, tick, Set.of())) {
