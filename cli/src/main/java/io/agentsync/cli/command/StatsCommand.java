@@ -293,7 +293,7 @@ final class StatsCommand extends Subcommand<Object> {
               ? nagiosLine(synchronizer, verdict(synchronizer, reports, diagnosis), diagnosis)
               : NagiosLine.unknown(diagnosis.problems().get(0).path() + " cannot be read");
     } catch (AgentSyncException | CommandException e) {
-      line = NagiosLine.unknown(String.valueOf(e.getMessage()));
+      line = NagiosLine.of(e);
     }
     call.answers().write(TextEscaper.message(line.text()) + "\n");
     return line.code();

@@ -2,9 +2,14 @@ package io.agentsync.cli.render.stats;
 
 import io.agentsync.model.Cause;
 import io.agentsync.model.Severity;
+import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.Throwables;
+import java.io.FileNotFoundException;
+import java.nio.file.FileSystemException;
+import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -49,7 +54,24 @@ public record NagiosLine(int code, String text) {
             .formatted(worst.replace('|', '/'), more, unhealthy.size(), waiting(causes)));
   }
 
-  /** Returns the result if the store cannot be read. */
+  /** Returns the result if the check has failed. An outage of the server has to page someone. */
+  public static NagiosLine of(RuntimeException failure) {
+    String reason = String.valueOf(failure.getMessage());
+    boolean isOutage =
+        failure instanceof StoreUnreachableException
+            && Throwables.chain(failure).stream().noneMatch(NagiosLine::isAboutOwnSettings);
+    return isOutage ? line(2, reason.replace('|', '/')) : unknown(reason);
+  }
+
+  /** A certificate, a file or a class that the client's settings name cannot be used. */
+  private static boolean isAboutOwnSettings(Throwable cause) {
+    return cause instanceof GeneralSecurityException
+        || cause instanceof FileNotFoundException
+        || cause instanceof FileSystemException
+        || cause instanceof ReflectiveOperationException;
+  }
+
+  /** Returns the result if the check is misused, or cannot read the store. */
   public static NagiosLine unknown(String reason) {
     return line(3, reason.replace('|', '/'));
   }
