@@ -123,7 +123,8 @@ final class AgentTools {
   /**
    * Handles a request about a task.
    *
-   * @throws McpException if there is no such task, or the client has not declared support for tasks
+   * @throws McpException if there is no such task, the store has failed, or the client has not
+   *     declared support for tasks
    */
   JsonFields answerAboutTask(McpMessage request) throws McpException {
     if (!request.knowsTasks()) {
@@ -138,8 +139,11 @@ final class AgentTools {
       JsonFields state = task.json(meet.state(task));
       // Cancelling a task keeps the arrival, and there is nothing to update in a task.
       return request.method().equals("tasks/get") ? state : new JsonFields();
-    } catch (AgentSyncException e) {
+    } catch (UnknownSyncPointException | InvalidRequestException e) {
+      // To a client, this code means that there is no such task.
       throw McpException.invalidParameters(request, String.valueOf(e.getMessage()));
+    } catch (AgentSyncException e) {
+      throw McpException.unavailable(request, String.valueOf(e.getMessage()));
     }
   }
 

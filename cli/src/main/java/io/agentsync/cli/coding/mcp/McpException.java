@@ -42,6 +42,11 @@ final class McpException extends Exception {
     return new McpException(request.id(), -32603, reason, Optional.empty());
   }
 
+  /** Returns the error for a valid request that could not be served, as when the store is down. */
+  static McpException unavailable(McpMessage request, String reason) {
+    return new McpException(request.id(), -32603, reason, Optional.empty());
+  }
+
   static McpException unsupportedVersion(McpMessage request, String requested) {
     JsonFields data =
         new JsonFields().put("supported", List.of(McpProtocol.MODERN)).put("requested", requested);

@@ -4,6 +4,7 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.coding.mcp.MeetTask.State;
 import io.agentsync.cli.coding.mcp.answer.MeetAnswer;
 import io.agentsync.cli.render.agent.ReplayedArrival;
+import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Cause;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.StoreException;
@@ -176,6 +177,10 @@ final class MeetTool {
     Optional<SyncResult> result = await(task.syncId(), task.generation(), NewsWait.SHORTEST_WAIT);
     if (result.isEmpty()) {
       SyncStatus newest = synchronizer.getSyncStatus(task.syncId());
+      if (newest.generation() < task.generation()) {
+        throw new InvalidRequestException(
+            "Unknown task: %s has no generation %d.".formatted(task.syncId(), task.generation()));
+      }
       if (newest.open() && newest.generation() == task.generation()) {
         if (!newest.arrived().contains(task.agent())) {
           return withdrawn(task);
@@ -194,7 +199,7 @@ final class MeetTool {
     SyncResult end =
         result.orElseThrow(
             () ->
-                new InvalidRequestException(
+                new AgentSyncException(
                     "%s#%d has no outcome yet. Retry the request."
                         .formatted(task.syncId(), task.generation())));
     if (!end.arrived().contains(task.agent())) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.text.Scope;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -263,6 +266,24 @@ class MeetTaskTest {
       JsonNode error = request(method, Map.of("taskId", id)).get("error");
       assertThat(error.get("code").asInt()).isEqualTo(-32602);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"tasks/get", "tasks/cancel", "tasks/update"})
+  void aFailureOfTheStoreIsAnInternalError_andNotAnUnknownTask(String method) throws IOException {
+    String id = begin();
+    client.close();
+    Path journal;
+    try (Stream<Path> files = Files.walk(directory)) {
+      journal = files.filter(file -> file.endsWith("p.jsonl")).findFirst().orElseThrow();
+    }
+    Files.delete(journal);
+    Files.createDirectory(journal);
+    client = new TestClient(directory);
+
+    JsonNode error = request(method, Map.of("taskId", id)).get("error");
+    assertThat(error.get("code").asInt()).as("%s", error).isEqualTo(-32603);
+    assertThat(error.get("message").asString()).contains("p.jsonl").doesNotContain("bug");
   }
 
   @Test
