@@ -27,6 +27,11 @@ final class ToolArguments {
   private static final Pattern OTHER_CHARACTERS = Pattern.compile("[^a-z0-9._:/@+-]+");
   private static final Pattern EDGES = Pattern.compile("^[^a-z0-9_]+|-+$");
 
+  /**
+   * Gemini CLI adds this argument to every tool, to order the calls of a turn, and passes it on.
+   */
+  private static final String ORDERING = "wait_for_previous";
+
   private final Map<?, ?> values;
   private final Set<String> notes = new LinkedHashSet<>();
 
@@ -36,7 +41,7 @@ final class ToolArguments {
     List<String> unknown =
         values.keySet().stream()
             .map(Object::toString)
-            .filter(name -> !known.contains(name))
+            .filter(name -> !known.contains(name) && !name.equals(ORDERING))
             .map(name -> "`" + name + "`")
             .toList();
     if (!unknown.isEmpty()) {

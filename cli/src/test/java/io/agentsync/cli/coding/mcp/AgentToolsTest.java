@@ -203,6 +203,19 @@ class AgentToolsTest {
   }
 
   @Test
+  void everyToolAcceptsTheOrderingArgumentOfGeminiInSilence() {
+    JsonNode tools = client.request("tools/list", "{}").at("/result/tools");
+
+    assertThat(tools)
+        .isNotEmpty()
+        .extracting(tool -> tool.get("name").asString())
+        .allSatisfy(
+            tool ->
+                assertThat(client.call(tool, Map.of("wait_for_previous", true)))
+                    .isEqualTo(client.call(tool, Map.of())));
+  }
+
+  @Test
   void anUnknownArgumentIsAlsoNamedInTheFacts_andTheCallCounts() {
     assertThat(meet("a", "deadline", 5).at("/structuredContent/message").asString())
         .contains("`deadline`", "timeout", "Still waiting for b and c");
