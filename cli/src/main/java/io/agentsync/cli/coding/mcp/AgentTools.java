@@ -89,7 +89,7 @@ final class AgentTools {
    *
    * @throws McpException if there is no such tool
    */
-  ToolAnswer call(ToolCall call) throws McpException {
+  ToolAnswer call(ToolCall call, DroppedOutcomes.Caller caller) throws McpException {
     String tool = call.request().tool();
     ToolArguments arguments = call.arguments();
     try {
@@ -97,7 +97,7 @@ final class AgentTools {
         synchronizer.admin().job().requireKnown();
       }
       return switch (tool) {
-        case "meet" -> meet.call(call);
+        case "meet" -> meet.call(call, caller);
         case "status" -> ToolAnswer.of(belowNotes(status(), arguments));
         case "diagnose" ->
             ToolAnswer.of(
@@ -107,7 +107,7 @@ final class AgentTools {
         case "propose" -> propose.call(call);
         case "check_in" -> new CheckInTool(synchronizer, agents).call(call);
         case "deliver" -> new DeliverTool(synchronizer, agents, commands).call(call);
-        case "gather" -> gather.call(call);
+        case "gather" -> gather.call(call, caller);
         default ->
             throw McpException.invalidParameters(call.request(), "Unknown tool \"" + tool + "\"");
       };

@@ -10,13 +10,13 @@ import java.util.regex.Pattern;
  * call. A server outlives {@code /clear} and cannot always tell conversations apart, but a new job
  * has no cursor. Unlike a flag or a page number, it is not a value that a model would make up.
  *
- * @param page 1 to resume the wait, or a later page of the outcome
+ * @param page 1 to resume the wait, a later page of the outcome, or 0 to get the outcome again
  * @param attempt the attempt whose outcome is being paged through; 0 to resume, and outside a job
  */
 record GatherCursor(Optional<String> job, String gatherId, String lead, int page, long attempt) {
 
   private static final Pattern FORMAT =
-      Pattern.compile("p([1-9][0-9]{0,8})(?:a([1-9][0-9]{0,8}))?-.*");
+      Pattern.compile("p(0|[1-9][0-9]{0,8})(?:a([1-9][0-9]{0,8}))?-.*");
 
   /**
    * Reads a cursor.
@@ -41,6 +41,11 @@ record GatherCursor(Optional<String> job, String gatherId, String lead, int page
               .formatted(text, lead, gatherId));
     }
     return cursor;
+  }
+
+  /** Returns the cursor that gets an outcome which the client may have dropped. */
+  GatherCursor again() {
+    return new GatherCursor(job, gatherId, lead, 0, 0);
   }
 
   GatherCursor next(long ofAttempt) {

@@ -56,6 +56,9 @@ final class GatherTool {
   /** The leads that have waited without getting the outcome, and what each has been told. */
   private final Map<Lead, MeetNews> unanswered = new ConcurrentHashMap<>();
 
+  /** The leads that may use {@link GatherCursor#again} once. */
+  private final Set<Lead> offeredAgain = ConcurrentHashMap.newKeySet();
+
   /** In a job, the last attempt whose outcome each lead has been given (JOB-4). */
   private final Map<Lead, Long> collected = new ConcurrentHashMap<>();
 
@@ -89,7 +92,7 @@ final class GatherTool {
     this.commands = commands;
   }
 
-  ToolAnswer call(ToolCall call) {
+  ToolAnswer call(ToolCall call, DroppedOutcomes.Caller caller) {
     ToolArguments arguments = call.arguments();
     String id = arguments.syncPoint();
     Lead lead = new Lead(arguments.name("agent"), id, call.request().conversation());
@@ -100,6 +103,10 @@ final class GatherTool {
     if (cursor.isPresent() && cursor.get().page() > 1) {
       agents.register(lead.agent(), call, MeetTool.MAX_WAIT);
       return page(ended(cursor.get()), cursor.get(), arguments.notes());
+    }
+    if (cursor.equals(Optional.of(lead.cursor(job).again())) && offeredAgain.contains(lead)) {
+      agents.register(lead.agent(), call, MeetTool.MAX_WAIT);
+      return outcome(read(id, 0), lead, caller, arguments.notes());
     }
     Gathering<Object> gathering = gathering(lead, arguments);
     if (cursor.isEmpty() && hasCollected(lead)) {
@@ -124,14 +131,14 @@ final class GatherTool {
         gathered = thread.stop();
       }
       return gathered.isPresent()
-          ? outcome(gathered.get(), lead, notes)
+          ? outcome(gathered.get(), lead, caller, notes)
           : stillWaiting(open, lead, news, notes);
     } catch (InvalidRequestException e) {
       GatherStatus spent =
           status(id)
               .filter(it -> !it.point().open() && it.point().run().isEmpty())
               .orElseThrow(() -> e);
-      return ToolAnswer.failure(notes + refusal(lead, spent, cursor.isPresent()));
+      return ToolAnswer.failure(notes + refusal(lead, caller, spent, cursor.isPresent()));
     }
   }
 
@@ -217,12 +224,16 @@ final class GatherTool {
     return answer(GatherAnswer.waiting(open, lead.cursor(job).text(), now()), notes);
   }
 
-  private ToolAnswer outcome(Gathered<Object> gathered, Lead lead, String notes) {
+  private ToolAnswer outcome(
+      Gathered<Object> gathered, Lead lead, DroppedOutcomes.Caller caller, String notes) {
     if (gathered.result().outcome() == SyncOutcome.MISMATCH) {
       return ToolAnswer.failure(
           "%sNothing was done: %s.".formatted(notes, gathered.result().reason().orElseThrow()));
     }
+    caller.sending(
+        new DroppedOutcomes.Outcome(job, lead.gatherId(), gathered.result().generation()));
     unanswered.remove(lead);
+    offeredAgain.remove(lead);
     if (job.isPresent()) {
       collected.put(lead, gathered.result().generation());
     }
@@ -230,10 +241,17 @@ final class GatherTool {
   }
 
   /** Refuses a gather that had ended before the call, and may belong to another job (G-7). */
-  private String refusal(Lead lead, GatherStatus spent, boolean resumed) {
-    Optional<String> cursor =
-        Optional.of(lead.cursor(job).text())
-            .filter(any -> !resumed && unanswered.containsKey(lead));
+  private String refusal(
+      Lead lead, DroppedOutcomes.Caller caller, GatherStatus spent, boolean resumed) {
+    Optional<String> cursor = Optional.empty();
+    if (caller.mayHaveDropped(
+        new DroppedOutcomes.Outcome(job, lead.gatherId(), spent.point().generation()))) {
+      // The outcome counts as collected, so the cursor that resumes the wait would be refused.
+      offeredAgain.add(lead);
+      cursor = Optional.of(lead.cursor(job).again().text());
+    } else if (!resumed && unanswered.containsKey(lead)) {
+      cursor = Optional.of(lead.cursor(job).text());
+    }
     return commands.apply(GatherAnswer.spent(spent.point(), cursor, now())).toString();
   }
 

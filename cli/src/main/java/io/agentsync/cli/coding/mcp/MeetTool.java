@@ -81,7 +81,7 @@ final class MeetTool {
     this.waits = waits;
   }
 
-  ToolAnswer call(ToolCall call) {
+  ToolAnswer call(ToolCall call, DroppedOutcomes.Caller caller) {
     ToolArguments arguments = call.arguments();
     String syncId = arguments.syncPoint();
     String agent = arguments.name("agent");
@@ -116,16 +116,25 @@ final class MeetTool {
                 .map(warning -> warning + " ")
                 .orElse("");
       }
+      if (answer.result().isPresent()) {
+        caller.sending(outcomeOf(syncId, point.generation()));
+      }
       return complete(agent, notes, answer);
     } catch (WhichGenerationException e) {
       boolean awaited =
           conversation.equals(unanswered.get(new Arrival(agent, syncId, e.completed())));
-      return ToolAnswer.of(arguments.notes() + MeetAnswer.question(syncId, e, awaited, now()));
+      boolean dropped = caller.mayHaveDropped(outcomeOf(syncId, e.completed()));
+      return ToolAnswer.of(
+          arguments.notes() + MeetAnswer.question(syncId, e, awaited, dropped, now()));
     } catch (UnknownSyncPointException e) {
       return ToolAnswer.failure(
           "%sNothing was done: the sync point %s does not exist yet. Call meet again and list the other agents in `with`."
               .formatted(arguments.notes(), syncId));
     }
+  }
+
+  private DroppedOutcomes.Outcome outcomeOf(String syncId, long generation) {
+    return new DroppedOutcomes.Outcome(synchronizer.admin().scope().job(), syncId, generation);
   }
 
   /**

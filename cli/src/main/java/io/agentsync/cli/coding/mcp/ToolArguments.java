@@ -74,6 +74,11 @@ final class ToolArguments {
     return name(field, text(field));
   }
 
+  /** Returns the agent that the call names, if any, without checking the name or adding a note. */
+  Optional<String> caller() {
+    return nonBlank("agent").map(agent -> corrected(agent.toString().strip()));
+  }
+
   /** Returns the names of agents; empty if there are none. */
   Set<String> names(String field) {
     Object list = value(field).orElse(List.of());
@@ -180,6 +185,16 @@ final class ToolArguments {
   }
 
   private String name(String field, String written) {
+    String name = corrected(written);
+    if (name.equals(written)) {
+      return Names.require(field, written);
+    }
+    notes.add("\"%s\" is not a valid name, so %s was used instead. ".formatted(written, name));
+    return name;
+  }
+
+  /** Returns the valid name that was meant, or the text itself if that is not clear. */
+  private static String corrected(String written) {
     if (Names.allowed(written)) {
       return written;
     }
@@ -190,10 +205,6 @@ final class ToolArguments {
     // Dropping non-ASCII letters could turn two different names into the same name.
     boolean foreign = plain.codePoints().anyMatch(c -> c > 0x7e && Character.isLetterOrDigit(c));
     String name = EDGES.matcher(OTHER_CHARACTERS.matcher(plain).replaceAll("-")).replaceAll("");
-    if (foreign || !Names.allowed(name)) {
-      return Names.require(field, written);
-    }
-    notes.add("\"%s\" is not a valid name, so %s was used instead. ".formatted(written, name));
-    return name;
+    return foreign || !Names.allowed(name) ? written : name;
   }
 }

@@ -32,6 +32,7 @@ final class ToolRouter implements AutoCloseable {
   private final Duration progressInterval;
   private final ClientProcess client;
   private final Route own;
+  private final DroppedOutcomes dropped;
 
   /** By job ID, the least recently used first. Guarded by itself. */
   private final Map<String, Route> jobs = new LinkedHashMap<>(16, 0.75f, true);
@@ -56,11 +57,13 @@ final class ToolRouter implements AutoCloseable {
     this.progressInterval = progressInterval;
     this.client = new ClientProcess(() -> agents().forEach(ClientAgents::sendHeartbeats));
     this.own = route(synchronizer);
+    this.dropped = new DroppedOutcomes(time);
   }
 
   /** See {@link AgentTools#call}. */
   ToolAnswer call(ToolCall call) throws McpException {
     ToolArguments arguments = call.arguments();
+    DroppedOutcomes.Caller caller = dropped.begin(call);
     Route route;
     try {
       // Unlike a name, an ID is not corrected, because that could merge two jobs.
@@ -71,7 +74,7 @@ final class ToolRouter implements AutoCloseable {
       return ToolAnswer.failure(arguments.notes() + e.getMessage());
     }
     try {
-      return route.tools().call(call);
+      return route.tools().call(call, caller);
     } finally {
       route.calls().decrementAndGet();
     }

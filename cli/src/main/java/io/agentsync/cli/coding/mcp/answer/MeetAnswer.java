@@ -96,9 +96,14 @@ public record MeetAnswer(
    *
    * @param awaited whether the caller's conversation arrived in the completed generation, and has
    *     not received the outcome
+   * @param dropped whether the outcome was sent, but the client may have dropped it
    */
   public static String question(
-      String syncId, WhichGenerationException unclear, boolean awaited, Instant now) {
+      String syncId,
+      WhichGenerationException unclear,
+      boolean awaited,
+      boolean dropped,
+      Instant now) {
     String text;
     if (!unclear.tookPart()) {
       text =
@@ -112,6 +117,12 @@ public record MeetAnswer(
           You already arrived at %1$s#%2$d, and it completed %3$s. \
           To get its outcome, call meet again with after=%5$d. \
           Use after=%4$d only if you have started a new task since then.""";
+    } else if (dropped) {
+      text =
+          """
+          %s#%d completed %s, and its outcome was sent to this client. \
+          If you received that outcome or have started a new task since then, call meet again with after=%d to start a new generation. \
+          Only if your call for this same task was interrupted and you never received the outcome, use after=%d to get it.""";
     } else {
       text =
           """
