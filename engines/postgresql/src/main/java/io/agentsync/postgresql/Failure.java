@@ -139,7 +139,9 @@ final class Failure extends SQLException {
       return of(error);
     }
     return LoginRefusal.find(said(error))
-        .map(refusal -> new Failure(Kind.REJECTED, said(error), refusal.remedy, error))
+        .map(
+            refusal ->
+                new Failure(Kind.REJECTED, said(error), refusal.remedy(System.getenv()), error))
         .orElseGet(() -> of(error, true));
   }
 
@@ -200,11 +202,11 @@ final class Failure extends SQLException {
     String remedy =
         switch (isAboutTls(error) ? "TLS" : isFull(error) ? DISK_FULL : state) {
           case "TLS" -> "Check sslmode and the certificates";
-          case "28P01", "08004" -> LoginRefusal.AUTHENTICATION.remedy;
+          case "28P01", "08004" -> LoginRefusal.AUTHENTICATION.remedy(System.getenv());
           case "28000" -> "Check that the user exists and that pg_hba.conf allows it to connect";
           case "25006" ->
               "Connect to the primary server, and make sure that default_transaction_read_only is off";
-          case "3D000" -> LoginRefusal.DATABASE.remedy;
+          case "3D000" -> LoginRefusal.DATABASE.remedy(System.getenv());
           case "42501" ->
               "Have the owner of the tables (or of the database, if there are no tables yet) run the script that sync-diag doctor --sql prints for this store";
           case "42P01", "42P07", "42883" -> "Use a schema that no other program modifies";

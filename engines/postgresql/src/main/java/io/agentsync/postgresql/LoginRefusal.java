@@ -1,5 +1,6 @@
 package io.agentsync.postgresql;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,11 +25,21 @@ enum LoginRefusal {
       "Check that the proxy allows this user to connect from this address");
 
   private final String words;
-  final String remedy;
+  private final String remedy;
 
   LoginRefusal(String words, String remedy) {
     this.words = words;
     this.remedy = remedy;
+  }
+
+  /** Returns what to do. Under Gemini CLI, the user may well have set the variable that we lack. */
+  String remedy(Map<String, String> environment) {
+    if (this == AUTHENTICATION
+        && environment.containsKey("GEMINI_CLI")
+        && environment.getOrDefault("PGPASSWORD", "").isEmpty()) {
+      return "Check the user name and the password. Gemini CLI hides password variables from MCP servers, so put the password in ~/.pgpass, unless the location or the service file has it";
+    }
+    return remedy;
   }
 
   static Optional<LoginRefusal> find(String message) {
