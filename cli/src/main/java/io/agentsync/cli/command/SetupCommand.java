@@ -38,7 +38,9 @@ import picocli.CommandLine.Parameters;
         """
         Adds the MCP server, hooks and a skill to the project in the current directory, and
         creates a store in the project's Git repository. Other settings in the same files are
-        preserved, as are your own edits.
+        preserved, as are your own edits. Run it again to update the settings of an earlier version.
+        The settings name the environment variables that the client has to pass on, but `setup`
+        never writes their values.
         """)
 final class SetupCommand extends Subcommand<ExitCode> {
 

@@ -13,12 +13,14 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@code doctor} finds the settings with which tools or hooks would fail silently. */
@@ -74,6 +76,11 @@ class DoctorClientsTest {
   }
 
   private void giveServerAStore(Client client, String store) throws IOException {
+    if (client == Client.GEMINI) {
+      String next = "\", \"AGENT_SYNC_JOB";
+      edit(project.resolve(".gemini/settings.json"), "${AGENT_SYNC_STORE:-}" + next, store + next);
+      return;
+    }
     String entry = client == Client.CODEX ? "env = {%s = \"%s\"}\n" : "\"env\": {\"%s\": \"%s\"}, ";
     String next = client == Client.CODEX ? "args" : "\"args\"";
     edit(
@@ -183,6 +190,78 @@ class DoctorClientsTest {
     edit(project.resolve(".codex/config.toml"), "startup_timeout_sec = 60\n", "");
 
     assertThat(run("doctor").out()).contains("out of date: .codex/config.toml");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "claude, PGUSER GITHUB_SHA, settings ok",
+    "codex, PGHOST, settings ok",
+    "codex, PGPASSWORD, variables warning",
+    "gemini, PGUSER PGPASSWORD AGENT_SYNC_SAMPLING, settings ok",
+    "gemini, PGSSLKEY, variables warning",
+    "gemini, GITHUB_SHA, settings ok",
+    "gemini, GITHUB_SHA PGUSER, variables warning",
+    "gemini, GITHUB_SHA AGENT_SYNC_SAMPLING, variables warning;hook-variables warning"
+  })
+  void anEarlierEntryIsMentionedOnlyIfAVariableWouldBeDropped_untilSetupRunsAgain(
+      String client, String variables, String expected) throws IOException {
+    setUpWithoutNewerVariables(client);
+    List.of(variables.split(" ", -1)).forEach(name -> environment.put(name, "off"));
+
+    assertThat(String.join(";", checks(project)).replace(client + "-", "")).isEqualTo(expected);
+    run("setup", client);
+    assertThat(checks(project)).containsExactly(client + "-settings ok");
+  }
+
+  @Test
+  void aVariableThatTheSettingsOfGeminiAllowIsNotDropped() throws IOException {
+    setUpWithoutNewerVariables("gemini");
+    Files.writeString(
+        Files.createDirectory(directory.resolve("home/.gemini")).resolve("settings.json"),
+        "{\"security\": {\"environmentVariableRedaction\": {\"allowed\": [\"PGUSER\"]}}}");
+    environment.putAll(Map.of("GITHUB_SHA", "abc", "PGUSER", "me"));
+
+    assertThat(checks(project)).containsExactly("gemini-settings ok");
+  }
+
+  @Test
+  void aVariableThatTheUserHasRemovedHasToBeAddedByHand() throws IOException {
+    run("setup", "codex");
+    edit(project.resolve(".codex/config.toml"), "\"PGUSER\", ", "");
+    environment.put("PGUSER", "me");
+
+    assertThat(run("doctor").out()).containsIgnoringWhitespaces("add PGUSER to the env_vars");
+  }
+
+  @Test
+  void aPasswordThatGeminiWithholdsIsAWarning() throws IOException {
+    run("setup", "gemini");
+    giveServerAStore(Client.GEMINI, "postgresql://me@localhost/app");
+    environment.put("PGPASSWORD", "hunter2");
+
+    assertThat(run("doctor").out()).contains("~/.pgpass").doesNotContain("hunter2");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void setupWritesNoValueOfAVariable(Client client) {
+    environment.putAll(Map.of("PGPASSWORD", "hunter2", "PGUSER", "hunter2"));
+    run("setup", client.toString());
+
+    assertThat(ClientFiles.ofProject(client, project).servers())
+        .content()
+        .doesNotContain("hunter2");
+  }
+
+  private void setUpWithoutNewerVariables(String client) throws IOException {
+    run("setup", client);
+    Path file =
+        ClientFiles.ofProject(Client.valueOf(client.toUpperCase(Locale.ROOT)), project).servers();
+    Files.writeString(
+        file,
+        Files.readString(file)
+            .replaceAll(",\\s*\"env\": \\{.*?\"}", "")
+            .replaceAll("\"AGENT_SYNC_SAMPLING\", |, \"AGENT_SYNC_ZOOKEEPER_CONFIG[^]]*", ""));
   }
 
   @Test

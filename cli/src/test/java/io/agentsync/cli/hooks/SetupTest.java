@@ -78,7 +78,7 @@ class SetupTest {
 
     assertThat(read(".gemini/settings.json"))
         .contains("\"mcpServers\": {", "\"timeout\": 3600000")
-        .contains(hooks(Client.GEMINI, "3000, \"name\": \"agent-sync\"}"));
+        .contains(hooks(Client.GEMINI, "3000, \"name\": \"agent-sync\", \"env\": {"));
     assertThat(project.resolve(".agents/skills/agent-sync/SKILL.md")).exists();
   }
 

@@ -50,7 +50,7 @@ public record ClientCheckup(Path directory, Function<String, Optional<String>> v
     return Optional.empty();
   }
 
-  private Optional<ClientFiles> ofUser(Client client) {
+  Optional<ClientFiles> ofUser(Client client) {
     return directoryIn("HOME").map(home -> ClientFiles.ofUser(client, home, this::directoryIn));
   }
 

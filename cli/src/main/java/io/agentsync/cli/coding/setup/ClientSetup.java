@@ -24,6 +24,14 @@ public record ClientSetup(
    * @param allow whether to add the permission for our tools; an existing permission is always kept
    */
   public SetupPlan install(Client client, boolean allow) {
+    SetupPlan plan = installExceptVariables(client, allow);
+    hooks(client, plan).addVariables();
+    new ServerEntry(client, plan.file(places.apply(client).servers()), launcher).addVariables();
+    return plan;
+  }
+
+  /** Like {@link #install}, but does not add variables to entries that are otherwise current. */
+  SetupPlan installExceptVariables(Client client, boolean allow) {
     ClientFiles files = places.apply(client);
     SetupPlan plan = new SetupPlan(files.root());
     new SkillFile(plan.file(files.instructions())).install();

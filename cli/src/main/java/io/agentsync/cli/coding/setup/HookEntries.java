@@ -16,6 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class HookEntries {
 
   private static final KeyPath HOOKS = KeyPath.of("hooks");
+  private static final String ENV = "env";
   private static final int TIMEOUT_SECONDS = 3;
 
   private final Client client;
@@ -55,6 +56,28 @@ final class HookEntries {
     removeExcept(events);
   }
 
+  /** Passes the variables on to the hooks that an earlier version wrote for Gemini CLI. */
+  void addVariables() {
+    for (String event : client.events()) {
+      ObjectNode wanted = hook(commands.of(event), event);
+      for (KeyPath hook : ours(event)) {
+        if (!wanted.has(ENV) || editor.get(hook).has(ENV)) {
+          continue;
+        }
+        if (isEdited(hook, event)) {
+          editor.put(hook.then(ENV), wanted.get(ENV));
+        } else {
+          editor.put(hook, wanted);
+        }
+      }
+    }
+  }
+
+  /** Returns the {@code env} of each hook that calls the script, which may be the missing node. */
+  List<JsonNode> environments() {
+    return callers().stream().map(hook -> editor.get(hook).path(ENV)).toList();
+  }
+
   void removeExcept(List<String> events) {
     for (String event : editor.get(HOOKS).propertyNames()) {
       if (!events.contains(event)) {
@@ -65,11 +88,7 @@ final class HookEntries {
 
   /** Names the hooks that still call the script, and returns whether there is any. */
   boolean noteCallers() {
-    List<KeyPath> callers =
-        editor.get(HOOKS).propertyNames().stream()
-            .flatMap(event -> all(event).stream())
-            .filter(hook -> command(hook).contains(HookCommand.SCRIPT))
-            .toList();
+    List<KeyPath> callers = callers();
     for (KeyPath hook : callers) {
       file.note(
           editor.offset(hook),
@@ -77,6 +96,13 @@ final class HookEntries {
               .formatted(hook));
     }
     return !callers.isEmpty();
+  }
+
+  private List<KeyPath> callers() {
+    return editor.get(HOOKS).propertyNames().stream()
+        .flatMap(event -> all(event).stream())
+        .filter(hook -> command(hook).contains(HookCommand.SCRIPT))
+        .toList();
   }
 
   private void update(KeyPath hook, String event) {
@@ -108,7 +134,12 @@ final class HookEntries {
   }
 
   private boolean isEdited(KeyPath hook, String event) {
-    return !editor.get(hook).equals(hook(command(hook), event)) || editor.isHandwritten(hook);
+    ObjectNode written = hook(command(hook), event);
+    if (!editor.get(hook).has(ENV)) {
+      // Earlier versions passed no variables on.
+      written.remove(ENV);
+    }
+    return !editor.get(hook).equals(written) || editor.isHandwritten(hook);
   }
 
   /** Returns the hook that is written with a command. */
@@ -118,10 +149,13 @@ final class HookEntries {
     if (HookCommand.isEarlier(command, event)) {
       return hook;
     }
+    if (client != Client.GEMINI) {
+      return hook.put("timeout", TIMEOUT_SECONDS);
+    }
     // Gemini CLI shows the whole command of a hook that has no name.
-    return client == Client.GEMINI
-        ? hook.put("timeout", TIMEOUT_SECONDS * 1000).put("name", ServerEntry.NAME)
-        : hook.put("timeout", TIMEOUT_SECONDS);
+    hook.put("timeout", TIMEOUT_SECONDS * 1000).put("name", ServerEntry.NAME);
+    hook.set(ENV, PassedVariables.references(PassedVariables.OF_HOOKS));
+    return hook;
   }
 
   private List<KeyPath> ours(String event) {

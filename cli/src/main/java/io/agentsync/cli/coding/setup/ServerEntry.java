@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -33,41 +35,47 @@ final class ServerEntry {
   /** Leaves time to start a JVM on a busy machine. */
   private static final int STARTUP_SECONDS = 60;
 
-  private static final List<JsonNode> EARLIER_VARIABLES =
+  /** The values of {@code env_vars} in earlier versions, which wrote no {@code env}. */
+  private static final List<List<String>> EARLIER_VARIABLES =
       List.of(
-          JsonOutline.JSON.valueToTree(
-              List.of("AGENT_SYNC_STORE", "AGENT_SYNC_RUN", "XDG_STATE_HOME", "JAVA_HOME")),
-          JsonOutline.JSON.valueToTree(
-              List.of(
-                  "AGENT_SYNC_STORE",
-                  "AGENT_SYNC_RUN",
-                  "AGENT_SYNC_AGENT",
-                  "XDG_STATE_HOME",
-                  "JAVA_HOME")));
+          List.of("AGENT_SYNC_STORE", "AGENT_SYNC_RUN", "XDG_STATE_HOME", "JAVA_HOME"),
+          List.of(
+              "AGENT_SYNC_STORE",
+              "AGENT_SYNC_RUN",
+              "AGENT_SYNC_AGENT",
+              "XDG_STATE_HOME",
+              "JAVA_HOME"),
+          List.of(
+              "AGENT_SYNC_STORE",
+              "AGENT_SYNC_JOB",
+              "AGENT_SYNC_RUN",
+              "AGENT_SYNC_AGENT",
+              "XDG_STATE_HOME",
+              "JAVA_HOME"));
 
+  private static final String ENV = "env";
+  private static final String ENV_VARS = "env_vars";
+
+  private final Client client;
   private final FileChange file;
   private final SettingsEditor editor;
   private final KeyPath path;
   private final ObjectNode wanted = JsonOutline.JSON.createObjectNode();
 
   ServerEntry(Client client, FileChange file, String launcher) {
+    this.client = client;
     this.file = file;
     this.editor = SettingsEditor.of(file);
     this.path = path(client);
     wanted.put("command", launcher).putArray("args").add("mcp");
     if (client == Client.CODEX) {
-      // Codex passes only the listed environment variables to the server.
-      List.of(
-              "AGENT_SYNC_STORE",
-              "AGENT_SYNC_JOB",
-              "AGENT_SYNC_RUN",
-              "AGENT_SYNC_AGENT",
-              "XDG_STATE_HOME",
-              "JAVA_HOME")
-          .forEach(wanted.putArray("env_vars")::add);
+      PassedVariables.ofServer(client).forEach(wanted.putArray(ENV_VARS)::add);
       wanted.put("tool_timeout_sec", TIMEOUT_SECONDS).put(STARTUP_TIMEOUT, STARTUP_SECONDS);
     } else {
       wanted.put("timeout", TIMEOUT_SECONDS * 1000);
+    }
+    if (client == Client.GEMINI) {
+      wanted.set(ENV, PassedVariables.references(PassedVariables.ofServer(client)));
     }
   }
 
@@ -79,6 +87,7 @@ final class ServerEntry {
     return !editor.get(path).isMissingNode();
   }
 
+  /** Adds the entry, or updates all of it but its variables. */
   void install() {
     if (!exists()) {
       editor.put(path, wanted);
@@ -87,29 +96,120 @@ final class ServerEntry {
     if (Stream.of("command", "url", "httpUrl").allMatch(key -> value(key).isMissingNode())) {
       throw file.damaged(editor.offset(path), path + " has no command");
     }
-    for (String key : wanted.propertyNames()) {
+    List<String> keys =
+        wanted.propertyNames().stream().filter(key -> !key.equals(variablesKey())).toList();
+    for (String key : keys) {
       if (updates(key)) {
         editor.put(path.then(key), wanted.get(key));
       }
     }
-    for (String key : wanted.propertyNames()) {
-      if (!isCurrent(key)) {
-        file.note(
-            editor.offset(value(key).isMissingNode() ? path : path.then(key)),
-            "left %s unchanged. The standard value is %s."
-                .formatted(path.then(key), ValueLayout.inline(wanted.get(key))));
+    keys.stream().filter(key -> !isCurrent(key)).forEach(this::noteUnchanged);
+  }
+
+  /** Adds the variables that an earlier version did not pass on, and keeps those of the user. */
+  void addVariables() {
+    if (isExpanded()) {
+      restoreReferences();
+      return;
+    }
+    List<String> ours = PassedVariables.ofServer(client);
+    List<String> missing = ours.stream().filter(name -> !names(name)).toList();
+    if (missing.isEmpty()) {
+      return;
+    }
+    if (!updatesVariables()) {
+      noteUnchanged(variablesKey());
+    } else if (client == Client.CODEX) {
+      List<String> all = Stream.concat(ours.stream(), listed().stream()).distinct().toList();
+      editor.put(path.then(ENV_VARS), JsonOutline.JSON.valueToTree(all));
+    } else if (value(ENV).isMissingNode()) {
+      editor.put(path.then(ENV), wanted.get(ENV));
+    } else {
+      // One by one, because each edit is printed, and the user's values may be secrets.
+      missing.forEach(name -> editor.put(path.then(ENV, name), wanted.path(ENV).path(name)));
+    }
+  }
+
+  /**
+   * Returns whether every reference in {@code env} has become a value, as after {@code gemini mcp
+   * add} or {@code gemini mcp remove}, which save all servers with their variables expanded.
+   */
+  boolean isExpanded() {
+    JsonNode env = value(ENV);
+    return client == Client.GEMINI
+        && PassedVariables.ofServer(client).stream()
+            .allMatch(name -> env.has(name) && !env.path(name).equals(wanted.path(ENV).path(name)));
+  }
+
+  /** An empty value hides the variable. Any other value may be the user's own, so it stays. */
+  private void restoreReferences() {
+    List<String> kept = new ArrayList<>();
+    for (String name : PassedVariables.ofServer(client)) {
+      if (value(ENV).path(name).stringValueOpt().equals(Optional.of(""))) {
+        editor.put(path.then(ENV, name), wanted.path(ENV).path(name));
+      } else {
+        kept.add(name);
       }
     }
+    if (!kept.isEmpty()) {
+      file.note(
+          editor.offset(path.then(ENV)),
+          "kept the values of %s, which Gemini CLI may have saved from your shell. Unless you wrote them, replace each with \"${NAME:-}\"."
+              .formatted(String.join(", ", kept)));
+    }
+  }
+
+  /**
+   * Returns whether {@link #addVariables} may add to the entry. If the entry already passes on some
+   * of the newer variables, the user may have removed the others.
+   */
+  boolean updatesVariables() {
+    if (!isFromSetup()) {
+      return false;
+    }
+    if (client == Client.CODEX) {
+      return listed().containsAll(EARLIER_VARIABLES.get(0))
+          && listed().size() == value(ENV_VARS).size()
+          && PassedVariables.LOGIN.stream().noneMatch(listed()::contains)
+          && !editor.isHandwritten(path.then(ENV_VARS));
+    }
+    JsonNode env = value(ENV);
+    return (env.isMissingNode() || env.isObject())
+        && PassedVariables.LOGIN.stream()
+            .noneMatch(name -> env.has(name) && env.path(name).equals(wanted.path(ENV).path(name)));
+  }
+
+  /** Returns whether the entry passes a variable on, or gives it a value. */
+  boolean names(String variable) {
+    return value(ENV).has(variable) || (client == Client.CODEX && listed().contains(variable));
+  }
+
+  /** Returns the key that passes variables on. */
+  String variablesKey() {
+    return client == Client.CODEX ? ENV_VARS : ENV;
+  }
+
+  private List<String> listed() {
+    return value(ENV_VARS).valueStream().flatMap(each -> each.stringValueOpt().stream()).toList();
+  }
+
+  private void noteUnchanged(String key) {
+    file.note(
+        editor.offset(value(key).isMissingNode() ? path : path.then(key)),
+        "left %s unchanged. The standard value is %s."
+            .formatted(path.then(key), ValueLayout.inline(wanted.get(key))));
   }
 
   /** Returns whether {@link #install} writes a key of the existing entry. */
   boolean updates(String key) {
-    boolean fromSetup =
-        wanted.propertyNames().stream()
-            .allMatch(each -> editor.get(path).has(each) || isEarlier(each));
     // A missing key can be added if the entry is in our notation, which its command shows.
     KeyPath present = path.then(value(key).isMissingNode() ? "command" : key);
-    return fromSetup && !isCurrent(key) && isEarlier(key) && !editor.isHandwritten(present);
+    return isFromSetup() && !isCurrent(key) && isEarlier(key) && !editor.isHandwritten(present);
+  }
+
+  private boolean isFromSetup() {
+    return wanted.propertyNames().stream()
+        .allMatch(key -> editor.get(path).has(key) || isEarlier(key));
   }
 
   void remove() {
@@ -146,8 +246,8 @@ final class ServerEntry {
   private boolean isEarlier(String key) {
     return switch (key) {
       case "command" -> isLauncher(value(key).stringValueOpt().orElse(""));
-      case "env_vars" -> EARLIER_VARIABLES.contains(value(key));
-      case STARTUP_TIMEOUT -> wanted.has(key) && value(key).isMissingNode();
+      case ENV_VARS -> EARLIER_VARIABLES.contains(listed()) && listed().size() == value(key).size();
+      case STARTUP_TIMEOUT, ENV -> wanted.has(key) && value(key).isMissingNode();
       default -> false;
     };
   }

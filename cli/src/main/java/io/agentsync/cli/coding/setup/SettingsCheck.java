@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Checks whether the server and the hooks in the settings of one client can work. It starts
- * nothing, and never quotes a variable or an argument, since those may hold passwords.
+ * nothing, and never quotes the value of a variable or an argument, since those may hold passwords.
  *
  * @param ofUser whether the files are the user's, for all projects
  * @param shell where {@code doctor} runs
@@ -38,7 +38,13 @@ record SettingsCheck(Client client, ClientFiles files, boolean ofUser, ClientChe
         return List.of();
       }
       List<Check> findings =
-          Stream.of(command(server), store(server), script().or(() -> version(server)))
+          Stream.of(
+                  command(server),
+                  store(server),
+                  droppedForServer(server),
+                  droppedForHooks(),
+                  password(server),
+                  script().or(() -> version(server)))
               .flatMap(Optional::stream)
               .toList();
       return findings.isEmpty() ? List.of(Check.ok(name("settings"), summary())) : findings;
@@ -88,9 +94,7 @@ record SettingsCheck(Client client, ClientFiles files, boolean ofUser, ClientChe
 
   /** Hooks do not get the variables and arguments of the server, so they may use another store. */
   private Optional<Check> store(ServerEntry server) {
-    Map<String, String> variables = serverVariables(server);
-    storeOption(server).ifPresent(store -> variables.put(StoreLocation.VARIABLE, store));
-    String store = storeOf(variables);
+    String store = serverStore(server);
     if (store.contains("://")) {
       return Optional.of(
           Check.warning(
@@ -113,6 +117,100 @@ record SettingsCheck(Client client, ClientFiles files, boolean ofUser, ClientChe
                     client.title(),
                     files.servers(),
                     passedOn ? "" : "; also add the variable to that entry's env_vars")));
+  }
+
+  /** Finds the variables that are set here, and would not reach the server. */
+  private Optional<Check> droppedForServer(ServerEntry server) {
+    if (server.isExpanded()) {
+      return Optional.of(
+          Check.warning(
+              name("variables"),
+              "the env of the agent-sync entry in %s has fixed values, which override your shell's variables and may include a password"
+                  .formatted(files.servers()),
+              runSetup()));
+    }
+    List<String> dropped =
+        PassedVariables.ofServer(client).stream()
+            .filter(name -> isSet(name) && !server.names(name))
+            .filter(name -> client == Client.CODEX || geminiRemoves(name))
+            .toList();
+    if (dropped.isEmpty()) {
+      return Optional.empty();
+    }
+    String remedy =
+        server.updatesVariables()
+            ? runSetup()
+            : "in %s, add %s to the %s of the agent-sync entry"
+                .formatted(files.servers(), asWritten(dropped), server.variablesKey());
+    return Optional.of(Check.warning(name("variables"), notPassed(dropped, "server"), remedy));
+  }
+
+  private Optional<Check> droppedForHooks() {
+    if (client != Client.GEMINI) {
+      return Optional.empty();
+    }
+    List<JsonNode> environments =
+        new HookEntries(FileChange.read(files.hooks()), new HookCommand(client, files, false))
+            .environments();
+    List<String> dropped =
+        PassedVariables.OF_HOOKS.stream()
+            .filter(name -> isSet(name) && geminiRemoves(name))
+            .filter(name -> environments.stream().anyMatch(env -> !env.has(name)))
+            .toList();
+    if (dropped.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Check.warning(
+            name("hook-variables"),
+            notPassed(dropped, "hooks"),
+            "%s; if you have edited a hook, add %s to its env"
+                .formatted(runSetup(), asWritten(dropped))));
+  }
+
+  private Optional<Check> password(ServerEntry server) {
+    String password = PassedVariables.PASSWORD;
+    if (client != Client.GEMINI
+        || !isSet(password)
+        || server.names(password)
+        || !serverStore(server).matches("(jdbc:)?postgres(ql)?://.*")
+        || !geminiRemoves(password)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Check.warning(
+            name("password"),
+            notPassed(List.of(password), "server"),
+            "put the password in ~/.pgpass"));
+  }
+
+  /** Applies the rules of Gemini CLI's {@code environmentSanitization.ts} to one of our names. */
+  private boolean geminiRemoves(String variable) {
+    boolean inGitHub =
+        isSet("GITHUB_SHA") || shell.variables().apply("SURFACE").equals(Optional.of("Github"));
+    if (!inGitHub && !variable.matches(".*(PASSWORD|KEY|AUTH|CERT).*")) {
+      return false;
+    }
+    KeyPath allowed = KeyPath.of("security", "environmentVariableRedaction", "allowed");
+    return Stream.concat(Stream.of(files), shell.ofUser(client).stream())
+        .flatMap(
+            each -> texts(new JsonEditor(FileChange.read(each.servers())).get(allowed)).stream())
+        .noneMatch(variable::equalsIgnoreCase);
+  }
+
+  private boolean isSet(String variable) {
+    return !shell.variables().apply(variable).orElse("").isEmpty();
+  }
+
+  private String notPassed(List<String> variables, String receiver) {
+    return "%s does not pass %s on to the %s"
+        .formatted(client.title(), String.join(", ", variables), receiver);
+  }
+
+  private String asWritten(List<String> variables) {
+    return client == Client.CODEX
+        ? String.join(", ", variables)
+        : ValueLayout.inline(PassedVariables.references(variables));
   }
 
   private Optional<Check> script() {
@@ -138,7 +236,7 @@ record SettingsCheck(Client client, ClientFiles files, boolean ofUser, ClientChe
     String launcher = server.value("command").stringValueOpt().orElse("");
     String outdated =
         new ClientSetup(any -> files, inRepository, launcher)
-            .install(client, false).changes().stream()
+            .installExceptVariables(client, false).changes().stream()
                 .filter(change -> change.after().isPresent())
                 .map(change -> files.root().relativize(change.path()).toString())
                 .collect(Collectors.joining(", "));
@@ -192,6 +290,12 @@ record SettingsCheck(Client client, ClientFiles files, boolean ofUser, ClientChe
         .skip(1)
         .findFirst()
         .map(this::expand);
+  }
+
+  private String serverStore(ServerEntry server) {
+    Map<String, String> variables = serverVariables(server);
+    storeOption(server).ifPresent(store -> variables.put(StoreLocation.VARIABLE, store));
+    return storeOf(variables);
   }
 
   private String storeOf(Map<String, String> variables) {

@@ -107,7 +107,11 @@ class GeneratedSettingsTest {
       maybeInsert(
           files.servers(), "\\z", any("[mcp_servers.agent-sync.env]", "[later]") + "\na = '@'\n");
     } else {
-      maybeInsert(files.servers(), "\"agent-sync\": \\{", "\"env\": {\"A\": \"@\"},");
+      if (Files.readString(files.servers()).contains("\"env\": {\"AGENT_SYNC")) {
+        maybeInsert(files.servers(), "\"env\": \\{", "\"A\": \"@\",");
+      } else {
+        maybeInsert(files.servers(), "\"agent-sync\": \\{", "\"env\": {\"A\": \"@\"},");
+      }
       maybeInsert(files.servers(), "\"mcp\"", ", \"@\"");
     }
     maybeInsert(files.hooks(), "\\{\"hooks\": \\[", "{\"command\": \"@ agent-sync-hook.sh\"}, ");
@@ -115,7 +119,8 @@ class GeneratedSettingsTest {
     maybeInsert(files.hooks(), "\"type\": \"command\"", ", \"statusMessage\": \"@\"");
     maybeInsert(files.hooks(), "\\|\\| :", "; echo @");
     for (int i = 0; i < 5; i++) {
-      maybeInsert(files.hooks(), "[\\[\\]{},]", any(" // @\n", "/* @ */"));
+      // The braces of ${NAME:-} are within a string.
+      maybeInsert(files.hooks(), "[\\[\\],]|(?<!\\$)\\{|(?<!:-)}", any(" // @\n", "/* @ */"));
     }
     maybeInsert(files.script(), "\n", "# @\n");
     maybeInsert(files.instructions(), "\\z", "@\n");
