@@ -234,6 +234,16 @@ class DoctorClientsTest {
   }
 
   @Test
+  void setupDoesNotPutBackAVariableThatTheUserHasRemovedFromAnEarlierEntry() throws IOException {
+    setUpWithoutNewerVariables("codex");
+    edit(project.resolve(".codex/config.toml"), "\"AGENT_SYNC_AGENT\", ", "");
+
+    run("setup", "codex");
+
+    assertThat(project.resolve(".codex/config.toml")).content().doesNotContain("AGENT_SYNC_AGENT");
+  }
+
+  @Test
   void aPasswordThatGeminiWithholdsIsAWarning() throws IOException {
     run("setup", "gemini");
     giveServerAStore(Client.GEMINI, "postgresql://me@localhost/app");

@@ -106,7 +106,8 @@ final class GatherTool {
     }
     if (cursor.equals(Optional.of(lead.cursor(job).again())) && offeredAgain.contains(lead)) {
       agents.register(lead.agent(), call, MeetTool.MAX_WAIT);
-      return outcome(read(id, 0), lead, caller, arguments.notes());
+      String caveat = "These results are from an earlier call. Do not use them for a new job. ";
+      return outcome(read(id, 0), lead, caller, arguments.notes() + caveat);
     }
     Gathering<Object> gathering = gathering(lead, arguments);
     if (cursor.isEmpty() && hasCollected(lead)) {

@@ -168,7 +168,9 @@ final class ServerEntry {
       return false;
     }
     if (client == Client.CODEX) {
-      return listed().containsAll(EARLIER_VARIABLES.get(0))
+      List<String> latest = EARLIER_VARIABLES.get(EARLIER_VARIABLES.size() - 1);
+      // Any other selection means that the user has removed a name.
+      return EARLIER_VARIABLES.contains(latest.stream().filter(listed()::contains).toList())
           && listed().size() == value(ENV_VARS).size()
           && PassedVariables.LOGIN.stream().noneMatch(listed()::contains)
           && !editor.isHandwritten(path.then(ENV_VARS));

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
 
 /**
  * The result of a health check in the plugin format of Nagios and compatible systems.
@@ -63,9 +64,10 @@ public record NagiosLine(int code, String text) {
     return isOutage ? line(2, reason.replace('|', '/')) : unknown(reason);
   }
 
-  /** A certificate, a file or a class that the client's settings name cannot be used. */
+  /** The client's settings for TLS do not fit, or name a file or class that cannot be used. */
   private static boolean isAboutOwnSettings(Throwable cause) {
     return cause instanceof GeneralSecurityException
+        || cause instanceof SSLHandshakeException
         || cause instanceof FileNotFoundException
         || cause instanceof FileSystemException
         || cause instanceof ReflectiveOperationException;

@@ -79,7 +79,8 @@ class DroppedOutcomesTest {
     String cursor = offeredCursor(refusal);
 
     assertThat(refusal.toString()).doesNotContain("Go on", "42!");
-    assertThat(client.ask("gather", with(GATHER, "cursor", cursor))).contains("Go on", "42!");
+    assertThat(client.ask("gather", with(GATHER, "cursor", cursor)))
+        .contains("from an earlier call", "Go on", "42!");
   }
 
   @Test
