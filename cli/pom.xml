@@ -173,7 +173,7 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Records the commit for the version option. In an archive, Git has already filled it in. -->
+            <!-- Records the commit and its time for the version option. In an archive, Git has already filled them in. -->
             <id>commit</id>
             <phase>prepare-package</phase>
             <goals>
@@ -186,7 +186,10 @@
                 <exec executable="git" dir="${project.basedir}/.." outputproperty="commit.described" errorproperty="commit.error" resultproperty="commit.status" failifexecutionfails="false">
                   <arg line="--git-dir=.git describe --always --dirty --abbrev=40 --exclude=*"/>
                 </exec>
-                <condition property="commit.known" value="${commit.described}" else="${commit.archived}">
+                <exec executable="git" dir="${project.basedir}/.." outputproperty="commit.time" errorproperty="commit.error" failifexecutionfails="false">
+                  <arg line="--git-dir=.git log -1 --no-show-signature --format=%ct"/>
+                </exec>
+                <condition property="commit.known" value="${commit.described} ${commit.time}" else="${commit.archived}">
                   <equals arg1="${commit.status}" arg2="0"/>
                 </condition>
                 <echo file="${project.build.outputDirectory}/${commit.file}" message="${commit.known}"/>

@@ -12,11 +12,13 @@ class ToolVersionTest {
       delimiter = '|',
       textBlock =
           """
-          0123456789abcdef0123456789abcdef01234567       | Commit 0123456789ab
-          0123456789abcdef0123456789abcdef01234567-dirty | Commit 0123456789ab, with uncommitted changes
-          $Format:%H$                                    | ''
+          0123456789abcdef 1799107199       | Commit 0123456789ab (2027-01-04)
+          0123456789abcdef 1799107200       | Commit 0123456789ab (2027-01-05)
+          0123456789abcdef-dirty 1799107200 | Commit 0123456789ab, with uncommitted changes (2027-01-05)
+          0123456789abcdef                  | Commit 0123456789ab
+          $Format:%H %ct$                   | ''
           """)
-  void theCommitIsShownIfItIsKnown(String recorded, String line) {
+  void theCommitAndItsDateInUtcAreShownIfTheyAreKnown(String recorded, String line) {
     assertThat(ToolVersion.commitLine(recorded).orElse("")).isEqualTo(line);
   }
 }

@@ -109,7 +109,7 @@ class ClassArchiveIT {
   private static void assertAnswers(Process call) throws Exception {
     String said = new String(call.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(call.waitFor()).as(said).isZero();
-    assertThat(said).matches("sync-diag .+\nJava .+\n(Commit .+\n)?");
+    assertThat(said).matches("sync-diag .+\nJava .+\n(Commit .+ \\([0-9-]{10}\\)\n)?");
   }
 
   private WatchService watch() throws IOException {
