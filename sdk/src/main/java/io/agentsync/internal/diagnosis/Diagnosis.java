@@ -75,7 +75,7 @@ public final class Diagnosis {
             ? AbandonedGathers.withoutAlarms(found, id, inProgram ? id : Set.of(), facts.registry())
             : found;
     List<Explanation> causes =
-        RootCauses.worstFirst(rated, facts.now()).stream().map(it -> it.to(audience)).toList();
+        CauseRanking.worstFirst(rated, facts.now()).stream().map(it -> it.to(audience)).toList();
     boolean unused = facts.status().state() == SyncState.READY && facts.gather().isEmpty();
     List<Explanation> shown =
         unused

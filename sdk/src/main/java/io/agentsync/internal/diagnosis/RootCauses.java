@@ -23,7 +23,6 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.diagnosis.rules.Absence;
 import io.agentsync.internal.diagnosis.rules.AbsentAgents;
 import io.agentsync.internal.diagnosis.rules.Cycles;
-import io.agentsync.internal.diagnosis.rules.GatherRules;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex;
 import io.agentsync.internal.diagnosis.rules.LoopRules;
 import io.agentsync.internal.diagnosis.rules.ProgressRules;
@@ -34,7 +33,6 @@ import io.agentsync.internal.diagnosis.text.Remedies;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.model.Cause;
-import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncStatus;
@@ -81,18 +79,6 @@ public final class RootCauses {
 
   /** Keeps the description of a long chain of waits readable. */
   private static final int MOST_WAITS = 8;
-
-  /**
-   * Ranks roots by severity. Ties go to a cause over its consequence, then to a definite cause over
-   * a delay, then to the likelier hang, and then to the cause that blocks more agents.
-   */
-  private static final Comparator<Root> WORST_FIRST =
-      Comparator.comparing(Root::severity)
-          .thenComparing(root -> !root.cause().is(Trait.SECONDARY))
-          .thenComparing(root -> !isVague(root))
-          .thenComparing(RootCauses::outlook)
-          .thenComparing(root -> root.where().blocked().size())
-          .reversed();
 
   private final Map<String, Facts> points = new TreeMap<>();
   private final AbsentAgents absent;
@@ -167,7 +153,7 @@ public final class RootCauses {
     List<Root> own = rootsAt(syncId, true).toList();
     Facts at = point(syncId);
     boolean hasSpares = at.waiting().filter(it -> it.spare() > 0).isPresent();
-    if (!hasSpares || at.gather().isPresent() || !own.stream().allMatch(RootCauses::isVague)) {
+    if (!hasSpares || at.gather().isPresent() || !own.stream().allMatch(CauseRanking::isVague)) {
       return own;
     }
     WaitAnalysis analysis = analysis(wait -> wait);
@@ -181,7 +167,7 @@ public final class RootCauses {
       return own;
     }
     rest.forEach(it -> blockers.add(missingAt(at.status(), it)));
-    return explain(blockers, analysis, true).stream().sorted(WORST_FIRST).toList();
+    return explain(blockers, analysis, true).stream().sorted(CauseRanking.WORST_FIRST).toList();
   }
 
   /** Returns the cause for a caller that gives up a wait at this moment. */
@@ -195,7 +181,7 @@ public final class RootCauses {
     if (cause.reason() instanceof CatchingUp it) {
       return cause.because(new CatchingUp(timing, it.rounds(), it.work()));
     }
-    if (!isVague(root) && !(cause.reason() instanceof Busy)) {
+    if (!CauseRanking.isVague(root) && !(cause.reason() instanceof Busy)) {
       return cause;
     }
     return cause.because(
@@ -244,7 +230,7 @@ public final class RootCauses {
     Instant began = point(syncId).now().minus(ProgressRules.NOTEWORTHY_PAUSE);
     return rootsAt(syncId, false)
         .filter(root -> root.severity() == Severity.INFO)
-        .filter(root -> outlook(root).compareTo(leastToLog(root, point(syncId))) >= 0)
+        .filter(root -> CauseRanking.outlook(root).compareTo(leastToLog(root, point(syncId))) >= 0)
         .filter(root -> root.cause().reason().work().progress().filter(began::isAfter).isPresent())
         // A measured standstill says more than a wait that may hide progress.
         .sorted(
@@ -255,7 +241,8 @@ public final class RootCauses {
   }
 
   private static Outlook leastToLog(Root root, Facts at) {
-    boolean late = halfTimes(at, involved(root.where())).anyMatch(it -> !at.now().isBefore(it));
+    boolean late =
+        CauseTimes.halfTimes(at, involved(root.where())).anyMatch(it -> !at.now().isBefore(it));
     return late ? Outlook.SLOW_OR_HUNG : Outlook.BLOCKED;
   }
 
@@ -265,24 +252,9 @@ public final class RootCauses {
     return agents;
   }
 
-  /** Returns the times from which {@link #pauses} includes agents that may only be slow. */
-  public Stream<Instant> halfTimes(String syncId) {
-    return halfTimes(point(syncId), status(syncId).missing());
-  }
-
-  /** Returns when half of the time of some agents is over. Workers may each have their own. */
-  private static Stream<Instant> halfTimes(Facts at, Set<String> agents) {
-    Duration each = at.gather().flatMap(Gather::eachWithin).orElse(null);
-    return each == null
-        ? Stream.of(halfTime(at.status(), at.now()))
-        : starts(at, agents).map(start -> at.skipSleep(start).plus(each.dividedBy(2)));
-  }
-
-  /** Returns the start times of the given agents that a gather is still missing. */
-  private static Stream<Moment> starts(Facts at, Set<String> agents) {
-    return agents.stream()
-        .filter(at.status().missing()::contains)
-        .flatMap(it -> at.gather().orElseThrow().startTimeOf(it).stream());
+  /** Returns when these causes may change through time alone. */
+  public CauseTimes times() {
+    return new CauseTimes(points, absent);
   }
 
   /** Returns since when a cause has held up a wait. A queue that moves holds up nothing (G-16). */
@@ -294,30 +266,9 @@ public final class RootCauses {
     if (root.cause().reason() instanceof AwaitingThread queue) {
       return queue.ahead() > 0 ? Optional.empty() : idleSince;
     }
-    return starts(at, involved(root.where()))
+    return CauseTimes.starts(at, involved(root.where()))
         .min(Comparator.comparing(Moment::wall))
         .or(() -> idleSince);
-  }
-
-  /** Returns the time halfway between the start of a wait and its deadline. */
-  private static Instant halfTime(SyncStatus wait, Instant now) {
-    return Sleeps.skipSinceStart(wait, now)
-        .flatMap(
-            start ->
-                wait.deadline().map(end -> start.plus(Duration.between(start, end).dividedBy(2))))
-        .orElse(Instant.MAX);
-  }
-
-  /** Returns the times at which the progress of a missing agent may be judged differently. */
-  public Stream<Instant> turningPoints() {
-    return points.values().stream()
-        .flatMap(
-            at ->
-                Stream.concat(
-                    GatherRules.quietFrom(at).stream(),
-                    at.status().missing().stream()
-                        .flatMap(id -> absent.progress(id, at).stream())
-                        .flatMap(ProgressRules::turningPoints)));
   }
 
   /**
@@ -333,7 +284,7 @@ public final class RootCauses {
             .filter(it -> !gaveUp.contains(it) || found.absent.hasFailedItself(it, ready))
             .map(it -> missingAt(ready.status(), it))
             .toList();
-    return worstFirst(
+    return CauseRanking.worstFirst(
         found.absentees(missing, false).stream()
             .filter(it -> gaveUp.isEmpty() || KnownCause.stopIn(it.cause()).isEmpty())
             .map(found::cause)
@@ -345,44 +296,7 @@ public final class RootCauses {
   private Stream<Root> rootsAt(String syncId, boolean ending) {
     return knownRoots.computeIfAbsent(ending, this::roots).stream()
         .filter(root -> root.where().syncIds().contains(syncId))
-        .sorted(WORST_FIRST);
-  }
-
-  private static Outlook outlook(Root root) {
-    return root.cause().reason().work().activity().outlook();
-  }
-
-  private static boolean isVague(Root root) {
-    return root.severity() == Severity.INFO && root.cause().is(Trait.VAGUE);
-  }
-
-  /** Sorts causes, the worst first. */
-  public static List<Explanation> worstFirst(List<Explanation> causes, Instant now) {
-    Comparator<Cause> order =
-        Comparator.comparing(RootCauses::rank)
-            .thenComparing(Comparator.comparing(Cause::severity).reversed())
-            .thenComparing(
-                cause ->
-                    cause.kind() == CauseKind.DEADLINE_NEAR
-                        || cause.kind() == CauseKind.DEADLINE_PASSED)
-            .thenComparing(Comparator.<Cause>comparingLong(cause -> lost(cause, now)).reversed())
-            .thenComparing(Cause::syncId)
-            .thenComparing(cause -> cause.kind() == CauseKind.BUSY);
-    return causes.stream()
-        .sorted(
-            Comparator.comparing(Explanation::secondary).thenComparing(Explanation::cause, order))
-        .toList();
-  }
-
-  /** Ranks stuck waits first, then failed waits, then waits that appear healthy. */
-  private static int rank(Cause cause) {
-    return cause.urgent() ? (cause.over() ? 1 : 0) : 2;
-  }
-
-  /** Returns how many seconds the blocked agents have lost together. */
-  private static long lost(Cause cause, Instant now) {
-    Duration each = cause.since().map(then -> Duration.between(then, now)).orElse(Duration.ZERO);
-    return Math.max(1, each.toSeconds()) * cause.waiting();
+        .sorted(CauseRanking.WORST_FIRST);
   }
 
   /** Returns the roots of all waits; {@code ending} means that the wait fails at this moment. */
@@ -438,7 +352,7 @@ public final class RootCauses {
    */
   private Root withOwnWaits(Root root, WaitAnalysis analysis) {
     RootCause cause = root.cause();
-    if (!(isVague(root) && cause.reason() instanceof Busy)
+    if (!(CauseRanking.isVague(root) && cause.reason() instanceof Busy)
         || point(root.where().syncId()).gather().isPresent()) {
       return root;
     }
@@ -528,7 +442,7 @@ public final class RootCauses {
     return together.values().stream()
         .map(this::merged)
         .map(this::withRestart)
-        .sorted(Comparator.comparing(RootCauses::outlook).reversed())
+        .sorted(Comparator.comparing(CauseRanking::outlook).reversed())
         .toList();
   }
 

@@ -5,6 +5,8 @@
  * <ul>
  *   <li>{@code RootCauses} follows each wait to its root, and asks {@code AbsentAgents} why the
  *       agent there is missing. {@code FailedWaits} reads the causes stored with failed waits.
+ *   <li>{@code CauseRanking} puts the worst cause first, and {@code CauseTimes} says when a cause
+ *       may change through time alone.
  *   <li>{@code GivingUp} chooses the {@code KnownCause} for a caller that gives up, and {@code
  *       Desertions} reads it back.
  *   <li>{@code Diagnosis} and {@code Remarks} produce the findings for one sync point.

@@ -625,8 +625,8 @@ public final class WaitExplainer {
     Instant validUntil =
         Stream.of(
                 graceEnds,
-                causes.turningPoints(),
-                causes.halfTimes(point.name().id()),
+                causes.times().turningPoints(),
+                causes.times().halfTimes(point.name().id()),
                 Stream.of(PauseLog.startFor(point.status(), now.wall())))
             .flatMap(times -> times)
             .filter(time -> !time.isBefore(now.wall()))

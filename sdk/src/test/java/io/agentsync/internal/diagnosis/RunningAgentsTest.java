@@ -217,7 +217,7 @@ class RunningAgentsTest {
   void theTimeOfAnAlarmIsKnownInAdvance() {
     b.expecting(300);
 
-    assertThat(causes().turningPoints()).containsExactly(NOW.plusSeconds(60));
+    assertThat(causes().times().turningPoints()).containsExactly(NOW.plusSeconds(60));
   }
 
   @ParameterizedTest
@@ -291,7 +291,7 @@ class RunningAgentsTest {
     b.pausing(0).thread(State.COMPUTING);
     worker("c").thread(State.NETWORK);
 
-    assertThat(Explanation.causes(RootCauses.worstFirst(causes().all(), NOW)))
+    assertThat(Explanation.causes(CauseRanking.worstFirst(causes().all(), NOW)))
         .extracting(Cause::agents)
         .containsExactly(Set.of("c"), Set.of("b"));
   }

@@ -1,7 +1,7 @@
 package io.agentsync.internal.inspect.health;
 
+import io.agentsync.internal.diagnosis.CauseRanking;
 import io.agentsync.internal.diagnosis.Desertions;
-import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.inspect.Examination;
 import io.agentsync.internal.inspect.Examination.Examined;
@@ -310,7 +310,7 @@ public final class StoreSurveyor {
   }
 
   private List<Explanation> worstFirst(List<Explanation> causes) {
-    return RootCauses.worstFirst(causes, time.now().wall()).stream()
+    return CauseRanking.worstFirst(causes, time.now().wall()).stream()
         .map(it -> it.to(audience))
         .toList();
   }

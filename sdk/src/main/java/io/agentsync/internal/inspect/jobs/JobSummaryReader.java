@@ -1,7 +1,7 @@
 package io.agentsync.internal.inspect.jobs;
 
 import io.agentsync.internal.diagnosis.CanceledJob;
-import io.agentsync.internal.diagnosis.RootCauses;
+import io.agentsync.internal.diagnosis.CauseRanking;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.follow.AgentReader.Omitted;
 import io.agentsync.internal.inspect.Examination;
@@ -182,7 +182,7 @@ public final class JobSummaryReader {
           .flatMap(it -> read.diagnoser().failure(wait.name(), it, wait.past()))
           .ifPresent(it -> notes.add(note(it.explanation())));
     }
-    for (Explanation each : RootCauses.worstFirst(read.causes(), time.now().wall())) {
+    for (Explanation each : CauseRanking.worstFirst(read.causes(), time.now().wall())) {
       // Damage is reported as a problem, and does not change how a job has ended.
       if ((each.isFailure() && withoutLead.contains(each.cause().syncId()))
           || waits.stream()
