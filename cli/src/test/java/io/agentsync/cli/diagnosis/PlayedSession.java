@@ -40,13 +40,14 @@ record PlayedSession(StoreSession session) {
   void awaitCauses() throws Exception {
     Object explainer = field(StoreSession.class, "explainer").get(session);
     var thread = (ScheduledExecutorService) field(WaitExplainer.class, "thread").get(explainer);
-    Field restedAt = field(WaitExplainer.class, "restedAt");
+    Object cache = field(WaitExplainer.class, "cache").get(explainer);
+    Field restedAt = field(cache.getClass(), "restedAt");
     // A request takes two tasks: one queues it, and schedules the one that answers it.
     for (int i = 0; i < 2; i++) {
       thread
           .submit(
               () -> {
-                restedAt.setLong(explainer, System.nanoTime());
+                restedAt.setLong(cache, System.nanoTime());
                 return true;
               })
           .get(1, TimeUnit.MINUTES);

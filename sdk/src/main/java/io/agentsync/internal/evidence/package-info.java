@@ -9,7 +9,9 @@
  *   <li>{@code Hindsight} and {@code EarlierRegistry} reconstruct a cause that was not stored.
  *   <li>{@code DeadArrivals} finds the dead agents that fill a minimum or a quorum.
  *   <li>{@code WaitEvidence} confirms an alarm before it is reported.
- *   <li>{@code WaitExplainer} does all of this in the background for a process that is waiting.
+ *   <li>{@code WaitExplainer} does all of this in the background for a process that is waiting. It
+ *       schedules a {@code CauseSearch}, and {@code ExplainerCache} remembers the other sync points
+ *       in between.
  * </ul>
  */
 @NullMarked
