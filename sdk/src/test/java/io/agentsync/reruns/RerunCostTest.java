@@ -127,7 +127,7 @@ class RerunCostTest {
             Contexts.of(process)
                 .handle()
                 .session()
-                .readGather(GATHER, false, it -> it.gather().orElseThrow().hasResults()))
+                .readGather(GATHER, false, it -> it.gather().orElseThrow().results().hasResults()))
         .contains(false);
   }
 

@@ -283,7 +283,7 @@ public final class Courier {
   /** Says how old the worker's result is, if it has one from the newest attempt. */
   public Optional<String> describeEarlierResult() {
     return earlier()
-        .flatMap(gather -> gather.firstResultOf(worker))
+        .flatMap(gather -> gather.results().firstResultOf(worker))
         .filter(first -> !first.carriedOver())
         .map(first -> GatherWarnings.ofSkippedWork(id, scope, worker, first, now()));
   }

@@ -204,7 +204,10 @@ record ProgramDeath(WaitStatus point, AgentFacts agents) {
     }
     WorkerLabels labels = stage.labels();
     List<String> left =
-        stage.workers().stream().filter(it -> !gather.hasResultOf(it)).map(labels::of).toList();
+        stage.workers().stream()
+            .filter(it -> !gather.results().hasResultOf(it))
+            .map(labels::of)
+            .toList();
     return new Advice(
         "Run the program again with the same job ID. It repeats only %s."
             .formatted(

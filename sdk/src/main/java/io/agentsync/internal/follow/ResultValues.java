@@ -62,6 +62,7 @@ public record ResultValues(JournalStore store, Scope scope) {
   public static Map<String, ResultReference> neededBy(Gather attempt) {
     Map<String, ResultReference> needed = new TreeMap<>();
     attempt
+        .results()
         .allResults()
         .forEach(
             (worker, result) -> {

@@ -128,7 +128,7 @@ public record JobWait(
       return status.status().open() && status.status().required().contains(agent.name());
     }
     return (gather.open() || gather.abandoned() || awaitsRerun())
-        && !gather.hasResultOf(agent.name())
+        && !gather.results().hasResultOf(agent.name())
         && (agent.latest().gather().equals(Optional.of(id())) || gather.hasWorker(agent.name()));
   }
 
@@ -180,7 +180,7 @@ public record JobWait(
   private boolean answersForWorker(Gather gather, JobAgent agent) {
     String name = agent.name();
     boolean onlyDelivers = agent.latest().gather().equals(Optional.of(id()));
-    if (gather.hasResultOf(name)) {
+    if (gather.results().hasResultOf(name)) {
       // A crash may come between a worker's delivery and its deregistration.
       if (onlyDelivers && !(agent.ending() instanceof Ending.Failed)) {
         return true;

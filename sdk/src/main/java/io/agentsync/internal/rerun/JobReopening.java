@@ -149,7 +149,7 @@ public record JobReopening(
                 plan(point, isPrivate, name, purpose),
                 newest.number(),
                 dropsLost ? ResultValues.neededBy(newest) : Map.of(),
-                newest.resultBytes());
+                newest.results().resultBytes());
           };
       Seen found =
           follows
@@ -326,7 +326,7 @@ public record JobReopening(
 
   private static Result expected(Step<Result> step, Gather newest) {
     if (step instanceof Step.Append<Result> append && append.record() instanceof Reopen record) {
-      Set<String> kept = new HashSet<>(newest.allResults().keySet());
+      Set<String> kept = new HashSet<>(newest.results().allResults().keySet());
       kept.removeAll(record.dropped());
       return new Result(ReopenOperation.Effect.REOPENED, record.attempt(), kept);
     }

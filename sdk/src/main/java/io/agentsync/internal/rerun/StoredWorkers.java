@@ -67,13 +67,13 @@ public record StoredWorkers(
   }
 
   public static StoredWorkers of(Gather newest, ResultValues values) {
-    Map<String, Optional<StoredPayload>> results = newest.allResults();
+    Map<String, Optional<StoredPayload>> results = newest.results().allResults();
     results.replaceAll((worker, result) -> result.map(it -> values.onDemand(worker, it)));
     StoredFailure refusal = ResultLimits.refusalIn(values.areOffered());
     return new StoredWorkers(
         newest.plan().map(GatherPlan::workers).orElse(Set.of()),
         results,
-        newest.hasRefused(refusal) ? Optional.of(refusal) : Optional.empty(),
+        newest.results().hasRefused(refusal) ? Optional.of(refusal) : Optional.empty(),
         newest.end(),
         StageRerun.Past.of(newest),
         newest

@@ -119,7 +119,7 @@ final class Attempts {
     if (hasResults) {
       hasResults = false;
       results.forget();
-      all.forEach(Gather::forgetOwnResults);
+      all.forEach(it -> it.results().forgetOwnResults());
     }
   }
 }

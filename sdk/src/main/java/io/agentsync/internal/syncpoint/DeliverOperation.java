@@ -167,7 +167,7 @@ public record DeliverOperation(
         status,
         gather
             .filter(any -> status == Status.ALREADY_DELIVERED)
-            .flatMap(it -> it.firstResultOf(worker)),
+            .flatMap(it -> it.results().firstResultOf(worker)),
         gather
             .filter(Gather::open)
             .flatMap(it -> it.deadlines().stream().findFirst())
@@ -192,7 +192,7 @@ public record DeliverOperation(
 
   /** Returns whether this call is the first sign that the worker's result may be stale (G-12). */
   private boolean isNewsToTheLead(Gather gather) {
-    FirstResult first = gather.firstResultOf(worker).orElseThrow();
+    FirstResult first = gather.results().firstResultOf(worker).orElseThrow();
     return gather.open()
         && !first.cameAgain()
         && content.map(it -> !first.isRepeatedBy(it)).orElse(scope.run().isEmpty());

@@ -67,14 +67,12 @@ public final class Gather extends Generation {
 
   private final Workers workers;
   final ResultRoom room;
+  private final GatherResults results;
   private final RerunMarks marks = new RerunMarks();
   private final LateWork late = new LateWork();
 
   /** The receipt for the last delivery of each worker that has not started again since. */
   private Map<String, Status> lastReceipts = new HashMap<>();
-
-  /** The successes that were delivered to this attempt, or whose workers have come again. */
-  private final Map<String, FirstResult> firstResults = new HashMap<>();
 
   private final Map<String, CauseFacts> evidence = new HashMap<>();
   private final Map<String, Moment> workersSeen = new HashMap<>();
@@ -102,6 +100,7 @@ public final class Gather extends Generation {
     this.attempts = attempts;
     this.workers = new Workers(attempts.results, number());
     this.room = new ResultRoom(attempts, workers, number());
+    this.results = new GatherResults(this, attempts, workers, late, room);
     attempts.add(this);
   }
 
@@ -143,6 +142,11 @@ public final class Gather extends Generation {
   @Override
   public Optional<Gather> asGather() {
     return Optional.of(this);
+  }
+
+  /** Returns what this attempt remembers of its workers' results. */
+  public GatherResults results() {
+    return results;
   }
 
   /** Returns the plan; empty until there has been a lead. */
@@ -189,14 +193,14 @@ public final class Gather extends Generation {
   public Map<String, Object> payloads() {
     Map<String, Fate> placed = workers.placed(it -> it.result().isPresent());
     List<String> order = inputOrder();
-    Map<String, Object> results = new LinkedHashMap<>();
+    Map<String, Object> payloads = new LinkedHashMap<>();
     for (String worker : order.isEmpty() ? placed.keySet() : order) {
       Fate fate = placed.get(worker);
       if (fate != null) {
-        results.put(worker, fate.result().orElseThrow());
+        payloads.put(worker, fate.result().orElseThrow());
       }
     }
-    return Collections.unmodifiableMap(results);
+    return Collections.unmodifiableMap(payloads);
   }
 
   @Override
@@ -268,14 +272,9 @@ public final class Gather extends Generation {
    */
   public Map<String, Moment> workersSeen() {
     Map<String, Moment> seen = new HashMap<>();
-    usableCarried().forEach(it -> seen.put(it.worker, it.seen));
+    results.usableCarried().forEach(it -> seen.put(it.worker, it.seen));
     seen.putAll(workersSeen);
     return seen;
-  }
-
-  private Stream<CarriedResults.Result> usableCarried() {
-    Set<String> named = plan().map(GatherPlan::workers).orElse(Set.of());
-    return named.isEmpty() ? attempts.results.in(number()) : attempts.results.in(number(), named);
   }
 
   private void see(String worker, Moment at) {
@@ -322,13 +321,6 @@ public final class Gather extends Generation {
     return leads.allMeantToStay() && claims.empty() && leads.collectors().isEmpty();
   }
 
-  /** Returns whether any worker has succeeded, even late or unexpectedly. */
-  public boolean anySuccess() {
-    return !firstResults.isEmpty()
-        || !late.results.isEmpty()
-        || attempts.results.in(number()).findAny().isPresent();
-  }
-
   /** Returns the failures whose workers still have time to start again (JOB-2). */
   public Collection<Deliver> awaitedRetries() {
     return open() ? workers.retriable() : List.of();
@@ -353,7 +345,7 @@ public final class Gather extends Generation {
         open()
             && !marks.begunByRedo()
             && lastOp.equals(nonce())
-            && firstResults.values().stream().noneMatch(FirstResult::cameAgain);
+            && results.firstResults.values().stream().noneMatch(FirstResult::cameAgain);
     return untouched ? attempt(number() - 1) : Optional.empty();
   }
 
@@ -404,7 +396,7 @@ public final class Gather extends Generation {
   /** Returns the failures that a program has accepted, of the workers that have no result. */
   public Map<String, StoredFailure> acceptedFailures() {
     Map<String, StoredFailure> failures = new HashMap<>(marks.accepted());
-    failures.keySet().removeIf(this::hasResultOf);
+    failures.keySet().removeIf(results::hasResultOf);
     return failures;
   }
 
@@ -445,25 +437,6 @@ public final class Gather extends Generation {
     return workers.unsuccessful();
   }
 
-  /** Returns the result of every worker that has succeeded, whether or not it counts here. */
-  public Map<String, Optional<StoredPayload>> allResults() {
-    Map<String, Optional<StoredPayload>> results = new HashMap<>();
-    attempts.results.in(number()).forEach(it -> results.put(it.worker, it.fate.result()));
-    workers.ownSuccesses().forEach((worker, fate) -> results.put(worker, fate.result()));
-    late.successes.forEach((worker, fate) -> results.put(worker, fate.result()));
-    return results;
-  }
-
-  /** Returns the large results that any attempt has (G-17). Only the newest one knows them all. */
-  public Set<String> largeResults() {
-    return Stream.concat(
-            attempts.results.all().map(it -> it.fate.result()), allResults().values().stream())
-        .flatMap(Optional::stream)
-        .filter(ResultReference.class::isInstance)
-        .map(it -> ((ResultReference) it).id())
-        .collect(Collectors.toSet());
-  }
-
   /** Returns whether a worker has started, and may still deliver a result that counts. */
   public boolean anyWorking() {
     return open() && !running.isEmpty();
@@ -499,26 +472,6 @@ public final class Gather extends Generation {
   public Optional<Straggler> straggler() {
     int waited = Math.max(1, waiting().size());
     return finalDelivery().map(it -> new Straggler(it.worker(), 1, it.took().multipliedBy(waited)));
-  }
-
-  /** Returns the size of the results in the journal, as G-10 counts it. */
-  public long resultBytes() {
-    return room.bytes();
-  }
-
-  /** Frees the results, and keeps none from now on. No outcome depends on them. */
-  public void forgetResults() {
-    attempts.forgetResults();
-  }
-
-  void forgetOwnResults() {
-    workers.forgetResults();
-    late.forgetResults();
-  }
-
-  /** Returns false after {@link #forgetResults}. */
-  public boolean hasResults() {
-    return attempts.hasResults();
   }
 
   /** Returns what became of a {@link Start}, {@link Deliver} or {@link Lead}, once it is read. */
@@ -573,7 +526,7 @@ public final class Gather extends Generation {
   /** Omits results that were only carried over, because a new attempt may have other workers. */
   Set<String> unexpected() {
     Set<String> others = workers.unexpected();
-    firstResults.forEach(
+    results.firstResults.forEach(
         (worker, first) -> {
           if (first.cameAgain() && !workers.hasPlace(worker)) {
             others.add(worker);
@@ -607,27 +560,6 @@ public final class Gather extends Generation {
    */
   public boolean hasWorker(String name) {
     return workers.isAwaited(name) || workers.hasPlace(name) || attempts.hadWorker(name, number());
-  }
-
-  /** Returns the success of a worker that counts in this attempt. */
-  public Optional<FirstResult> firstResultOf(String worker) {
-    CarriedResults.Result carried = attempts.results.in(number(), worker);
-    return Optional.ofNullable(
-        firstResults.getOrDefault(worker, carried == null ? null : carried.first));
-  }
-
-  /** Returns the first success of each worker. An earlier attempt omits those it had no use for. */
-  Map<String, FirstResult> firstResults() {
-    Map<String, FirstResult> all = new HashMap<>();
-    (reopened() ? usableCarried() : attempts.results.in(number()))
-        .forEach(it -> all.put(it.worker, it.first));
-    all.putAll(firstResults);
-    return all;
-  }
-
-  /** Returns whether a worker has succeeded, even late or unexpectedly. */
-  public boolean hasResultOf(String worker) {
-    return firstResultOf(worker).isPresent() || late.results.containsKey(worker);
   }
 
   /** Returns whether an agent has been a lead of an earlier attempt, but not of this one. */
@@ -671,13 +603,6 @@ public final class Gather extends Generation {
     return !leads.runs().isEmpty() || (inProgram && !leads.collectors().isEmpty());
   }
 
-  /** Returns the workers whose successes were delivered to this attempt, even late. */
-  Set<String> deliveredHere() {
-    Set<String> own = new HashSet<>(workers.ownSuccesses().keySet());
-    own.addAll(late.successes.keySet());
-    return own;
-  }
-
   /** Returns the missing workers whose commands are stopped when the gather ends. */
   Set<String> stopping() {
     return missing().stream()
@@ -702,11 +627,6 @@ public final class Gather extends Generation {
     return found;
   }
 
-  /** Returns whether this or an earlier attempt has refused a result with the given failure. */
-  public boolean hasRefused(StoredFailure refusal) {
-    return room.hasRefused(refusal);
-  }
-
   /** Returns the receipt that a worker's record would get now, whatever its size. */
   Status receiptFor(String worker) {
     if (!open()) {
@@ -724,7 +644,7 @@ public final class Gather extends Generation {
       return;
     }
     record.task().displayName().ifPresent(name -> attempts.inputs.name(record.agent(), name));
-    if (open() && !hasResultOf(record.agent())) {
+    if (open() && !results.hasResultOf(record.agent())) {
       attempts.commands.compute(
           record.agent(), (worker, old) -> record.task().command().orElse(null));
     }
@@ -734,15 +654,11 @@ public final class Gather extends Generation {
       workers.start(record);
       running.add(record.agent());
       evidence.remove(record.agent());
-      noteReturn(record.agent());
+      results.noteReturn(record.agent());
       counted(record.op(), record.at(), Optional.empty());
     } else {
       late.start(record.agent());
     }
-  }
-
-  private void noteReturn(String worker) {
-    firstResultOf(worker).ifPresent(first -> firstResults.put(worker, first.withReturn()));
   }
 
   void deliver(Deliver record) {
@@ -766,7 +682,7 @@ public final class Gather extends Generation {
     lastReceipts.put(worker, tooLarge ? Status.TOO_LARGE : receipt);
     Fate fate =
         new Fate(
-            hasResults() && failure.isEmpty() ? record.payload() : Optional.empty(),
+            results.hasResults() && failure.isEmpty() ? record.payload() : Optional.empty(),
             failure.isEmpty() ? record.bytes() : 0,
             failure,
             record.detail());
@@ -774,7 +690,7 @@ public final class Gather extends Generation {
     if (!open()) {
       late.deliver(record, fate, workers.hasSucceeded(worker));
     } else if (workers.hasSucceeded(worker)) {
-      noteReturn(worker);
+      results.noteReturn(worker);
       room.countRepeated(record);
       return;
     } else if (failure.isEmpty() || !workers.isExcused(worker)) {
@@ -790,7 +706,7 @@ public final class Gather extends Generation {
       }
     }
     if (open() && failure.isEmpty()) {
-      firstResults.put(worker, FirstResult.of(record));
+      results.firstResults.put(worker, FirstResult.of(record));
     }
     if (fits) {
       room.count(record);
@@ -890,7 +806,7 @@ public final class Gather extends Generation {
     successes.putAll(late.successes);
     successes.forEach(
         (worker, fate) -> {
-          FirstResult first = late.results.getOrDefault(worker, firstResults.get(worker));
+          FirstResult first = late.results.getOrDefault(worker, results.firstResults.get(worker));
           Moment seen = workersSeen.getOrDefault(worker, record.at());
           attempts.results.add(next, worker, fate, Objects.requireNonNull(first), seen, false);
           attempts.noteWorker(worker, next);
@@ -923,7 +839,10 @@ public final class Gather extends Generation {
   void carry(Carry record) {
     Deliver delivery = record.delivery();
     String worker = delivery.agent();
-    if (!isTrimmed() || attempts().size() > 1 || !lastOp.equals(nonce()) || hasResultOf(worker)) {
+    if (!isTrimmed()
+        || attempts().size() > 1
+        || !lastOp.equals(nonce())
+        || results.hasResultOf(worker)) {
       return;
     }
     attempts.noteWorker(worker, number());
@@ -932,7 +851,7 @@ public final class Gather extends Generation {
       marks.accept(worker, delivery.failure().get());
       return;
     }
-    Optional<StoredPayload> result = hasResults() ? delivery.payload() : Optional.empty();
+    Optional<StoredPayload> result = results.hasResults() ? delivery.payload() : Optional.empty();
     Fate fate = new Fate(result, delivery.bytes(), Optional.empty(), ErrorDetail.NONE);
     attempts.results.add(
         number(), worker, fate, FirstResult.of(delivery), delivery.at(), record.pinned());

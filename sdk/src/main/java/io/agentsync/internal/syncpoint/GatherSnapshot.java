@@ -155,7 +155,7 @@ public record GatherSnapshot(
                 .collect(Collectors.toSet()),
         gather.end().map(End::due).orElse(now.wall()),
         Map.copyOf(gather.lastReceipts()),
-        gather.firstResults(),
+        gather.results().firstResults(),
         gather.surplus(),
         gather.retrying(),
         Names.sorted(gather.awaitedRetries().stream().map(GatherRecord.Deliver::agent).toList()),

@@ -133,7 +133,7 @@ public record OutdatedAttempts(
         .filter(it -> !it.pinned)
         .forEach(it -> released.add(it.worker));
     for (Gather attempt : outdated) {
-      released.removeAll(attempt.deliveredHere());
+      released.removeAll(attempt.results().deliveredHere());
       if (attempt.wasCollectedByProgram()) {
         released.addAll(attempt.succeeded());
       } else if (attempt.hasBegun() && !attempt.leads.collectors().isEmpty()) {
@@ -157,7 +157,7 @@ public record OutdatedAttempts(
   /** Returns the workers that a gather still refers to after this trim. */
   public Set<String> workersLeft(Gather newest) {
     Set<String> left = usedBy(newest.attempts.from(newest.attempt(keepFrom).orElseThrow()));
-    left.addAll(newest.allResults().keySet());
+    left.addAll(newest.results().allResults().keySet());
     left.removeAll(results);
     return left;
   }

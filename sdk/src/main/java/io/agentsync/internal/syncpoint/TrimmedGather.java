@@ -53,11 +53,11 @@ public final class TrimmedGather {
 
   /** Returns whether a trimmed gather has all that it should, with the same outcomes. */
   public static boolean agrees(Gather trimmed, Gather whole, OutdatedAttempts outdated) {
-    Map<String, Optional<StoredPayload>> results = whole.allResults();
+    Map<String, Optional<StoredPayload>> results = whole.results().allResults();
     outdated.results().forEach(results::remove);
     return trimmed.number() == whole.number()
         && trimmed.attempts().get(0).number() == outdated.keepFrom()
-        && trimmed.allResults().equals(results)
+        && trimmed.results().allResults().equals(results)
         && trimmed.attempts().stream()
             .allMatch(it -> outcome(it).equals(outcome(whole.attempt(it.number()).orElseThrow())));
   }

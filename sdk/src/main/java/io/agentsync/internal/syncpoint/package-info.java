@@ -47,8 +47,9 @@
  *   <li><b>One attempt of a gather:</b> {@code Gather}, {@code GatherPlan}, {@code EndRules},
  *       {@code GatherTally}, {@code Leads}, {@code Workers}, {@code LastDelivery}, {@code
  *       LateWork}.
- *   <li><b>Workers' results and their limits:</b> {@code Success}, {@code FirstResult}, {@code
- *       StoredFailure}, {@code ResultReference}, {@code ResultLimits}, {@code ResultRoom}.
+ *   <li><b>Workers' results and their limits:</b> {@code GatherResults}, {@code Success}, {@code
+ *       FirstResult}, {@code StoredFailure}, {@code ResultReference}, {@code ResultLimits}, {@code
+ *       ResultRoom}.
  *   <li><b>Operations on a gather:</b> {@code GatherOperation}, {@code LeadOperation}, {@code
  *       DeliverOperation}, {@code EvidenceOperation}, {@code DiscardOperation}.
  *   <li><b>Further attempts:</b> {@code ReopenOperation}, {@code Attempts}, {@code CarriedResults},

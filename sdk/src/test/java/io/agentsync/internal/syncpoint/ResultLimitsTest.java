@@ -45,7 +45,7 @@ class ResultLimitsTest {
 
   @Test
   void g17_referencesTakeNoRoomInTheJournal() {
-    assertThat(newest().resultBytes()).isZero();
+    assertThat(newest().results().resultBytes()).isZero();
   }
 
   @Test

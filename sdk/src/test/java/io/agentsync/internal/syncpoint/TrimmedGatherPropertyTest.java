@@ -145,7 +145,7 @@ class TrimmedGatherPropertyTest {
           "end", gather.end(),
           "outcome", gather.hasBegun() ? List.copyOf(gather.payloads().entrySet()) : List.of(),
           "failures", gather.failures(),
-          "results", remembered(gather.allResults()),
+          "results", remembered(gather.results().allResults()),
           "accepted", remembered(gather.acceptedFailures()),
           "names", remembered(gather.displayNames()),
           "redone", gather.redone(),
@@ -231,7 +231,7 @@ class TrimmedGatherPropertyTest {
     }
 
     private void work(String worker) {
-      if (newest().hasResultOf(worker) && random.nextInt(5) > 0) {
+      if (newest().results().hasResultOf(worker) && random.nextInt(5) > 0) {
         return;
       }
       if (random.nextBoolean()) {

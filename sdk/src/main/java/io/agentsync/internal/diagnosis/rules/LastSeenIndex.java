@@ -285,7 +285,7 @@ public final class LastSeenIndex {
      */
     public Optional<Moment> arrivalOf(String agent) {
       if (workerOf.isPresent()) {
-        return workerOf.get().hasResultOf(agent) ? Optional.of(moment) : Optional.empty();
+        return workerOf.get().results().hasResultOf(agent) ? Optional.of(moment) : Optional.empty();
       } else if (!isWithdrawalOf(agent) || isSupersededFor(agent)) {
         return Optional.of(moment);
       }

@@ -100,7 +100,7 @@ record JobSelection(
       }
       if (newest instanceof Gather gather
           && !gather.collected()
-          && gather.anySuccess()
+          && gather.results().anySuccess()
           && !uncollected.old(gather)) {
         log.skippedJob(job.id(), uncollected.describeInJob(gather, wait.getKey().id()));
         return Optional.empty();
@@ -118,7 +118,7 @@ record JobSelection(
   private boolean isCalledOff(Generation wait) {
     return wait instanceof Gather gather
         && gather.abandoned()
-        && !gather.anySuccess()
+        && !gather.results().anySuccess()
         && (uncollected.contains(gather) || new DeadlineClock().judge(gather, now).isPresent());
   }
 

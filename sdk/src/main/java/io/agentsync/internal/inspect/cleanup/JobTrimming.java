@@ -169,7 +169,10 @@ record JobTrimming(JournalStore store, Duration age, boolean dryRun, Moment now,
     StoredJob quiet = stored.isEmpty() ? null : quietJob(job).orElse(null);
     if (quiet != null) {
       Set<String> used =
-          quiet.gathers().flatMap(it -> it.largeResults().stream()).collect(Collectors.toSet());
+          quiet
+              .gathers()
+              .flatMap(it -> it.results().largeResults().stream())
+              .collect(Collectors.toSet());
       delete(stored.stream().filter(it -> !used.contains(it.id())).toList());
     }
   }

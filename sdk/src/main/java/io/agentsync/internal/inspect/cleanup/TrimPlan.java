@@ -198,6 +198,7 @@ final class TrimPlan {
     Objects.requireNonNull(job.waits().get(gather))
         .gather()
         .orElseThrow()
+        .results()
         .allResults()
         .forEach(
             (worker, result) -> {

@@ -1,6 +1,5 @@
 package io.agentsync.internal.session.worker;
 
-import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,12 +63,15 @@ final class KeptResults {
   /** Frees the results unless they are wanted or small. */
   void trim(SyncPoint point) {
     if (!wanted && !held) {
-      point.gather().filter(it -> it.resultBytes() > SMALL).ifPresent(Gather::forgetResults);
+      point
+          .gather()
+          .filter(it -> it.results().resultBytes() > SMALL)
+          .ifPresent(it -> it.results().forgetResults());
     }
   }
 
   /** Returns whether the journal has to be read again before any call takes a step. */
   boolean areMissingFrom(SyncPoint point) {
-    return (wanted || held) && point.gather().filter(it -> !it.hasResults()).isPresent();
+    return (wanted || held) && point.gather().filter(it -> !it.results().hasResults()).isPresent();
   }
 }

@@ -125,10 +125,12 @@ final class JobInvariants {
       }
     }
     require(
-        newest.allResults().values().stream().allMatch(Optional::isPresent),
+        newest.results().allResults().values().stream().allMatch(Optional::isPresent),
         "a success has no result");
     GatherStatus status = status(newest);
-    require(newest.allResults().keySet().equals(first.keySet()), "a result was not carried over");
+    require(
+        newest.results().allResults().keySet().equals(first.keySet()),
+        "a result was not carried over");
     first.keySet().removeAll(status.unexpected());
     // The results for other inputs stay in the store, but must not count.
     newest

@@ -169,7 +169,7 @@ record TrimWorld(JobWorld job, Stage stage, int read) {
     if (after.number() < before.number()) {
       return Optional.of("an attempt was lost");
     }
-    Map<String, Optional<StoredPayload>> owed = before.allResults();
+    Map<String, Optional<StoredPayload>> owed = before.results().allResults();
     owed.keySet().removeAll(after.redone());
     boolean oldIsUsed =
         before.attempts().stream()
@@ -178,7 +178,7 @@ record TrimWorld(JobWorld job, Stage stage, int read) {
     if (!oldIsUsed) {
       owed.remove("old");
     }
-    if (!after.allResults().entrySet().containsAll(owed.entrySet())) {
+    if (!after.results().allResults().entrySet().containsAll(owed.entrySet())) {
       return Optional.of("a result in use was lost");
     }
     for (JobWorld.Told told : next.job.told()) {
