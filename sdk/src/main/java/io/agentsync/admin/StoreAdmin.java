@@ -541,7 +541,9 @@ public final class StoreAdmin {
     Predicate<Generation> finished =
         it ->
             !it.open()
-                && it.asGather().map(gather -> gather.collected() && !space.inJob()).orElse(true);
+                && it.asGather()
+                    .map(gather -> gather.queries().collected() && !space.inJob())
+                    .orElse(true);
     long began = RememberedResults.now();
     Optional<Generation> newest = inspector.newest(point);
     boolean removed = false;

@@ -54,11 +54,11 @@ public record CanceledJob(Cancellation by) {
       return Standing.ORDINARY;
     }
     if (gather.isUnused()
-        || gather.wasCutShortByRedo()
-        || (!gather.completed() && gather.abandoned())) {
+        || gather.queries().wasCutShortByRedo()
+        || (!gather.completed() && gather.queries().abandoned())) {
       return Standing.ABANDONED;
     }
-    return gather.endedEarly() ? Standing.ENDED_EARLY : Standing.ORDINARY;
+    return gather.queries().endedEarly() ? Standing.ENDED_EARLY : Standing.ORDINARY;
   }
 
   /** Returns the one cause of the job's waits that have not succeeded. */

@@ -49,7 +49,7 @@ public final class CauseTimes {
   static Stream<Moment> starts(Facts at, Set<String> agents) {
     return agents.stream()
         .filter(at.status().missing()::contains)
-        .flatMap(it -> at.gather().orElseThrow().startTimeOf(it).stream());
+        .flatMap(it -> at.gather().orElseThrow().queries().startTimeOf(it).stream());
   }
 
   /** Returns the time halfway between the start of a wait and its deadline. */

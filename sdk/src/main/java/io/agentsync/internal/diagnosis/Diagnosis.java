@@ -67,7 +67,7 @@ public final class Diagnosis {
       List<Explanation> lostLead,
       List<Remark> hints,
       Audience audience) {
-    boolean abandoned = facts.gather().filter(Gather::abandoned).isPresent();
+    boolean abandoned = facts.gather().filter(it -> it.queries().abandoned()).isPresent();
     boolean inProgram = facts.gather().filter(Gather::isInProgram).isPresent();
     Set<String> id = Set.of(facts.status().syncId());
     List<Explanation> rated =
@@ -197,7 +197,7 @@ public final class Diagnosis {
             : words.message(),
         words.evidenceWithChain(),
         audience.text(found.advice()),
-        cause.over() && facts.gather().filter(Gather::endedEarly).isEmpty()
+        cause.over() && facts.gather().filter(it -> it.queries().endedEarly()).isEmpty()
             ? facts.status().missing()
             : cause.agents());
   }

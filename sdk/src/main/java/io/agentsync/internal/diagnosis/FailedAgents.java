@@ -2,7 +2,6 @@ package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.rules.Present;
-import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
@@ -27,7 +26,7 @@ final class FailedAgents {
   /** Returns the details as they were when the wait ended, even if an agent has run again since. */
   static Map<String, ErrorDetail> details(Facts facts, List<Explanation> causes) {
     Map<String, ErrorDetail> details =
-        new TreeMap<>(facts.gather().map(Gather::errorDetails).orElse(Map.of()));
+        new TreeMap<>(facts.gather().map(it -> it.queries().errorDetails()).orElse(Map.of()));
     Set<String> agents = new LinkedHashSet<>();
     for (Cause cause : Explanation.causes(causes)) {
       if (cause.kind() == CauseKind.DIED || cause.kind() == CauseKind.FAILED) {

@@ -115,7 +115,7 @@ public final class FailedWaits {
     }
 
     private static CauseText.Occasion ofAttempt(Gather attempt) {
-      return attempt.awaitsRerun()
+      return attempt.queries().awaitsRerun()
           ? CauseText.Occasion.AWAITING_RERUN
           : ofAttempt(attempt.reopened());
     }
@@ -129,7 +129,7 @@ public final class FailedWaits {
           end.due(),
           root,
           ended instanceof Gather attempt ? ofAttempt(attempt) : CauseText.Occasion.ENDED_BARRIER,
-          ended instanceof Gather it && !it.collected(),
+          ended instanceof Gather it && !it.queries().collected(),
           ended instanceof Gather gather && scope.isJob()
               ? Action.nextAttempt(
                   scope,

@@ -44,7 +44,8 @@ public record LostLead(
 
   /** Returns whether a gather needs a lead, and has not failed for a reason of its own. */
   public static boolean isPossibleIn(Gather gather) {
-    return !gather.collected() && (gather.state() != SyncState.ERROR || gather.abandoned());
+    return !gather.queries().collected()
+        && (gather.state() != SyncState.ERROR || gather.queries().abandoned());
   }
 
   /** Only an exception shows that a lead has left because of an error (G-14). */
@@ -89,11 +90,11 @@ public record LostLead(
             && gather.waiting().isEmpty()
             && agent.lastSign().isBefore(gather.openedAt().wall());
     return !beforeReopening
-        && (!gather.abandoned() || hasThrown(agent.ending()))
-        && !gather.hasWorker(agent.name())
+        && (!gather.queries().abandoned() || hasThrown(agent.ending()))
+        && !gather.queries().hasWorker(agent.name())
         // A gather that has not failed decides for itself whether it can do without a worker.
         && gathers.stream()
-            .noneMatch(it -> it.state() != SyncState.ERROR && it.hasWorker(agent.name()));
+            .noneMatch(it -> it.state() != SyncState.ERROR && it.queries().hasWorker(agent.name()));
   }
 
   private static Optional<RootCause> failureOf(JobAgent agent) {

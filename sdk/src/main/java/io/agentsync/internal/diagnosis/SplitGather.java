@@ -22,8 +22,8 @@ public record SplitGather(Gather led, Scope ofLead, Gather stray, Scope ofWorker
     if (job.isEmpty() || !led.open() || led.waiting().isEmpty() || !hasNeverBeenLed(stray)) {
       return Optional.empty();
     }
-    Set<String> workers = new TreeSet<>(stray.workersSeen().keySet());
-    workers.removeAll(led.workersSeen().keySet());
+    Set<String> workers = new TreeSet<>(stray.queries().workersSeen().keySet());
+    workers.removeAll(led.queries().workersSeen().keySet());
     if (!lacksUnnamedWorkers(led)) {
       workers.retainAll(led.missing());
     }

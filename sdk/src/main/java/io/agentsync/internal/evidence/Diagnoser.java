@@ -159,7 +159,7 @@ public final class Diagnoser {
     Set<String> abandoned = new HashSet<>();
     for (Subject subject : subjects) {
       endedWaits.failure(subject.decisive()).ifPresent(failed::add);
-      if (subject.decisive().gather().filter(Gather::abandoned).isPresent()) {
+      if (subject.decisive().gather().filter(it -> it.queries().abandoned()).isPresent()) {
         abandoned.add(subject.name().id());
       }
     }
@@ -462,7 +462,8 @@ public final class Diagnoser {
         it -> {
           arrivals.clear();
           Set<String> delivered = subject.status().arrived();
-          it.workersSeen()
+          it.queries()
+              .workersSeen()
               .forEach(
                   (worker, at) -> {
                     if (delivered.contains(worker)) {

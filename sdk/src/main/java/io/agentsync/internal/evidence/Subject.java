@@ -176,6 +176,7 @@ public record Subject(
                       passed.contains(agent)));
       if (generation instanceof Gather gather) {
         gather
+            .queries()
             .workersSeen()
             .forEach(
                 (worker, at) ->
@@ -294,7 +295,7 @@ public record Subject(
   }
 
   private Optional<Gather> attemptToRepeat() {
-    return gather().flatMap(Gather::attemptToRepeat);
+    return gather().flatMap(it -> it.queries().attemptToRepeat());
   }
 
   public Optional<Gather> gather() {
@@ -320,7 +321,8 @@ public record Subject(
 
   /** Returns whether the wait has succeeded and, if it is a gather, has been collected. */
   public boolean hasSucceeded() {
-    return status.state() == SyncState.COMPLETED && gather().map(Gather::collected).orElse(true);
+    return status.state() == SyncState.COMPLETED
+        && gather().map(it -> it.queries().collected()).orElse(true);
   }
 
   /** Returns the gather if it has ended, and only lacks a lead to collect it. */

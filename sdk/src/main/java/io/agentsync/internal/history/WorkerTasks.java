@@ -69,7 +69,7 @@ public final class WorkerTasks {
 
   /** Returns how long each worker has kept the leads waiting, whether or not it has succeeded. */
   public static Map<String, Duration> keptOpen(Gather gather, GatherSnapshot snapshot) {
-    boolean needed = !gather.endedEarly() && snapshot.status().point().actor().isEmpty();
+    boolean needed = !gather.queries().endedEarly() && snapshot.status().point().actor().isEmpty();
     return !gather.open() && (needed || gather.straggler().isPresent())
         ? new TreeMap<>(delays(gather, snapshot))
         : Map.of();
@@ -83,7 +83,7 @@ public final class WorkerTasks {
     }
     List<Instant> events = new ArrayList<>();
     events.add(snapshot.status().point().startedAt().orElse(snapshot.due()));
-    Map<String, Moment> delivered = new HashMap<>(gather.workersSeen());
+    Map<String, Moment> delivered = new HashMap<>(gather.queries().workersSeen());
     delivered.keySet().retainAll(gather.arrived());
     delivered.values().forEach(at -> events.add(at.wall()));
     Duration waited =

@@ -4,7 +4,6 @@ import io.agentsync.internal.diagnosis.EndingKind;
 import io.agentsync.internal.diagnosis.LostLead;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.report.WaitStatus;
@@ -34,7 +33,7 @@ public final class JobJudge {
     this.job = job;
     this.program = Program.of(job);
     this.running = job.agents().stream().filter(it -> isRunning(it.ending())).toList();
-    this.abandoned = job.gathers().anyMatch(Gather::abandoned);
+    this.abandoned = job.gathers().anyMatch(it -> it.queries().abandoned());
     this.stoppedMembers =
         membersAmong(job.agents().stream().filter(it -> it.latest().stop().isPresent()).toList());
     this.unusedDeclarations = findUnusedDeclarations();

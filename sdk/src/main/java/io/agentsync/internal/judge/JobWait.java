@@ -63,7 +63,7 @@ public record JobWait(
 
   /** Returns whether the gather has been reopened, and no worker or lead has come since. */
   boolean awaitsRerun() {
-    return gather().filter(Gather::awaitsRerun).isPresent();
+    return gather().filter(it -> it.queries().awaitsRerun()).isPresent();
   }
 
   public boolean isUnused() {
@@ -127,9 +127,10 @@ public record JobWait(
     if (gather == null) {
       return status.status().open() && status.status().required().contains(agent.name());
     }
-    return (gather.open() || gather.abandoned() || awaitsRerun())
+    return (gather.open() || gather.queries().abandoned() || awaitsRerun())
         && !gather.results().hasResultOf(agent.name())
-        && (agent.latest().gather().equals(Optional.of(id())) || gather.hasWorker(agent.name()));
+        && (agent.latest().gather().equals(Optional.of(id()))
+            || gather.queries().hasWorker(agent.name()));
   }
 
   /** Returns when the gather was asked to repeat results that no lead has come for yet. */
@@ -191,24 +192,24 @@ public record JobWait(
     }
     if (gather.plan().isEmpty() && !hasFailed()) {
       // Only a lead can say which workers it can do without.
-      return gather.hasWorker(name) && beganBeforeReopening(gather, agent);
+      return gather.queries().hasWorker(name) && beganBeforeReopening(gather, agent);
     }
     return onlyDelivers
-        || gather.cameLate(name)
-        || (gather.hasWorker(name) && beganBeforeTheEnd(agent));
+        || gather.queries().cameLate(name)
+        || (gather.queries().hasWorker(name) && beganBeforeTheEnd(agent));
   }
 
   /** The lead of a failed attempt often fails with it, and the retry may have another lead. */
   private static boolean hasReplacedLead(Gather gather, JobAgent agent) {
     return beganBeforeReopening(gather, agent)
-        && gather.hasLedOnlyEarlier(agent.name())
+        && gather.queries().hasLedOnlyEarlier(agent.name())
         && agent.ending().isFailure()
         && gather.first().filter(lead -> lead.at().wall().isBefore(agent.lastSign())).isEmpty();
   }
 
   /** A fan-out that replays its outcome does not register its lead again. */
   private boolean hasOutlivedItsLead(Gather gather, JobAgent agent) {
-    return gather.collected()
+    return gather.queries().collected()
         && agent.ending() instanceof Ending.Died
         && agent.name().equals(FanOutNames.ofLead(id()))
         && FanOutStages.isFanOut(id(), gather);

@@ -53,6 +53,7 @@ public final class LatestRun {
   }
 
   private static boolean wasTriedBefore(Gather gather, Instant time) {
-    return gather.number() > Gather.NUMBER && gather.firstOpenedAt().wall().isBefore(time);
+    return gather.number() > Gather.NUMBER
+        && gather.queries().firstOpenedAt().wall().isBefore(time);
   }
 }

@@ -145,10 +145,10 @@ public record Program(JobAgent agent, Ending ending) {
     Instant end = ending instanceof Ending.Died ? Instant.MAX : agent.lastSign();
     if (wait.awaitsRerun()) {
       // The failure is from an earlier run, unless an operator has reopened the gather since.
-      return !wait.gather().orElseThrow().reopenedAt().orElseThrow().wall().isAfter(end);
+      return !wait.gather().orElseThrow().queries().reopenedAt().orElseThrow().wall().isAfter(end);
     }
     if (wait.gather().isPresent()) {
-      return !wait.gather().get().collected();
+      return !wait.gather().get().queries().collected();
     }
     return wait.status().status().open() || wait.wasDeserted();
   }

@@ -21,10 +21,12 @@ public final class LeftoverGathers {
   /** A gather that is waiting for its first lead, or for one that polls, is still needed. */
   private static boolean isLeftOver(Gather gather) {
     if (!gather.open()) {
-      return !gather.collected() || !gather.hasAllResults();
+      return !gather.queries().collected() || !gather.hasAllResults();
     }
     return gather.plan().isPresent()
-        ? gather.abandoned() || !gather.waiting().isEmpty() || !gather.failedWorkers().isEmpty()
+        ? gather.queries().abandoned()
+            || !gather.waiting().isEmpty()
+            || !gather.failedWorkers().isEmpty()
         : gather.number() > Gather.NUMBER || !gather.failedWorkers().isEmpty();
   }
 

@@ -63,7 +63,7 @@ public final class StageRerun {
                   new Past(
                       last.plan().map(GatherPlan::workers).orElseThrow(),
                       failedWhenTried(last),
-                      Set.copyOf(newest.acceptedFailures().keySet()),
+                      Set.copyOf(newest.queries().acceptedFailures().keySet()),
                       Set.copyOf(newest.redone()),
                       anyCommand(last)));
     }

@@ -80,7 +80,7 @@ public record StoredWorkers(
             .lastLed()
             .filter(
                 last -> last.failedWorkers().stream().anyMatch(it -> last.startOf(it).isEmpty()))
-            .map(Gather::lastStarts)
+            .map(it -> it.queries().lastStarts())
             .orElse(Map.of()));
   }
 }

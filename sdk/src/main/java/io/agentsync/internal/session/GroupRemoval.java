@@ -108,7 +108,7 @@ public final class GroupRemoval {
         && !(seen instanceof Gather before
             && newest instanceof Gather after
             && (!after.lastOp().equals(before.lastOp())
-                || (before.collected() && !after.collected())));
+                || (before.queries().collected() && !after.queries().collected())));
   }
 
   /**

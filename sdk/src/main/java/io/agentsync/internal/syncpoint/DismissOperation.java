@@ -48,7 +48,7 @@ public record DismissOperation(
         .gather()
         .filter(it -> it.calls() == calls && it.redoneAt().isEmpty())
         // Replaying an outcome leaves no trace, so only a caller that sees all waits can tell.
-        .filter(it -> seesReplays || !it.collected());
+        .filter(it -> seesReplays || !it.queries().collected());
   }
 
   private Optional<? extends Generation> ended(SyncPoint point) {

@@ -40,7 +40,10 @@ public final class FanOutStages {
   public static Optional<FanOutStage> of(String id, Gather gather) {
     Set<String> seen = new HashSet<>();
     if (!gather.reopened() && isFanOut(id, gather)) {
-      gather.earlierAndThis().forEach(it -> seen.addAll(it.workersSeen().keySet()));
+      gather
+          .queries()
+          .earlierAndThis()
+          .forEach(it -> seen.addAll(it.queries().workersSeen().keySet()));
     }
     return of(id, gather, seen);
   }

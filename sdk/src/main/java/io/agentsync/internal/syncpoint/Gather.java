@@ -1,7 +1,6 @@
 package io.agentsync.internal.syncpoint;
 
 import static io.agentsync.model.WorkerFailure.Kind.EXCUSED;
-import static io.agentsync.model.WorkerFailure.Kind.FAILED;
 import static io.agentsync.model.WorkerFailure.Kind.LOST;
 
 import io.agentsync.internal.syncpoint.GatherRecord.Carry;
@@ -14,7 +13,6 @@ import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
-import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
@@ -45,10 +43,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +52,9 @@ import org.jspecify.annotations.Nullable;
  * <p>At a {@link Barrier}, the agents that arrive are also the ones that wait. Here they differ:
  * the {@link #claims} are the waiting leads, while {@link #arrived} and {@link #missing} are
  * workers. Deadlines, repairs, durability and removal work as in any other generation.
+ *
+ * <p>This class gives each record its effect. {@link GatherResults} remembers the results, and
+ * {@link GatherQueries} answers the questions of reports.
  */
 public final class Gather extends Generation {
 
@@ -65,20 +63,20 @@ public final class Gather extends Generation {
 
   final Attempts attempts;
 
-  private final Workers workers;
+  final Workers workers;
   final ResultRoom room;
   private final GatherResults results;
-  private final RerunMarks marks = new RerunMarks();
-  private final LateWork late = new LateWork();
+  final RerunMarks marks = new RerunMarks();
+  final LateWork late = new LateWork();
 
   /** The receipt for the last delivery of each worker that has not started again since. */
   private Map<String, Status> lastReceipts = new HashMap<>();
 
   private final Map<String, CauseFacts> evidence = new HashMap<>();
-  private final Map<String, Moment> workersSeen = new HashMap<>();
+  final Map<String, Moment> workersSeen = new HashMap<>();
 
   final Leads leads = new Leads();
-  private final Set<String> running = new HashSet<>();
+  final Set<String> running = new HashSet<>();
   private @Nullable LastDelivery last;
   private Optional<Duration> eachWithin = Optional.empty();
   private Optional<Moment> lastWork = Optional.empty();
@@ -147,6 +145,11 @@ public final class Gather extends Generation {
   /** Returns what this attempt remembers of its workers' results. */
   public GatherResults results() {
     return results;
+  }
+
+  /** Returns a view of this attempt for reports. */
+  public GatherQueries queries() {
+    return new GatherQueries(this);
   }
 
   /** Returns the plan; empty until there has been a lead. */
@@ -228,19 +231,6 @@ public final class Gather extends Generation {
     return workers.startOf(worker).map(Start::op);
   }
 
-  /** Returns the number of the newest attempt in which each worker has started. */
-  public Map<String, Long> lastStarts() {
-    Map<String, Long> numbers = new HashMap<>();
-    attempts()
-        .forEach(it -> it.workers.started().forEach(worker -> numbers.put(worker, it.number())));
-    return numbers;
-  }
-
-  /** Returns when a worker last started. */
-  public Optional<Moment> startTimeOf(String worker) {
-    return workers.startOf(worker).map(Start::at);
-  }
-
   /** Returns when any worker last started or delivered in this attempt. */
   public Optional<Moment> lastWork() {
     return lastWork;
@@ -266,17 +256,6 @@ public final class Gather extends Generation {
     return workers.startOf(worker).flatMap(Start::supervisor);
   }
 
-  /**
-   * Returns when each worker last started or delivered before the end, in this attempt or, if this
-   * attempt can use its result, in an earlier one.
-   */
-  public Map<String, Moment> workersSeen() {
-    Map<String, Moment> seen = new HashMap<>();
-    results.usableCarried().forEach(it -> seen.put(it.worker, it.seen));
-    seen.putAll(workersSeen);
-    return seen;
-  }
-
   private void see(String worker, Moment at) {
     if (open()) {
       attempts.noteWorker(worker, number());
@@ -294,31 +273,9 @@ public final class Gather extends Generation {
     return claims().stream().filter(claim -> leads.streams(claim.op())).toList();
   }
 
-  /** Returns the workers whose failure counts although they have started again (G-12). */
-  Set<String> retrying() {
-    return workers.placed(it -> it.is(FAILED)).keySet().stream()
-        .filter(running::contains)
-        .collect(Collectors.toSet());
-  }
-
   /** Returns the newest evidence about a worker. */
   public Optional<CauseFacts> evidence(String worker) {
     return Optional.ofNullable(evidence.get(worker));
-  }
-
-  /** Returns whether the leads have received the outcome, or none needs it (G-9). */
-  public boolean collected() {
-    Set<String> collectors = leads.collectors();
-    boolean workersCollect = collectors.stream().anyMatch(workers::hasPlace);
-    if (isUnused()) {
-      return true;
-    }
-    return workersCollect ? collectors.containsAll(succeeded()) : !collectors.isEmpty();
-  }
-
-  /** Returns whether all leads have left on purpose, and none has come for the outcome (G-14). */
-  public boolean abandoned() {
-    return leads.allMeantToStay() && claims.empty() && leads.collectors().isEmpty();
   }
 
   /** Returns the failures whose workers still have time to start again (JOB-2). */
@@ -326,42 +283,9 @@ public final class Gather extends Generation {
     return open() ? workers.retriable() : List.of();
   }
 
-  /** Returns whether a quorum or {@code failFast} has ended it before its last worker (JOB-3). */
-  public boolean endedEarly() {
-    return !open() && hasBegun() && tally().isFinal() && !workers.allAccountedFor();
-  }
-
   /** Returns whether there is a later attempt. */
   public boolean reopened() {
     return attempt(number() + 1).isPresent();
-  }
-
-  /**
-   * Returns the previous attempt, as long as no worker or lead has come since the reopening. Until
-   * then, nothing has made up for that attempt's outcome (G-15).
-   */
-  public Optional<Gather> attemptToRepeat() {
-    boolean untouched =
-        open()
-            && !marks.begunByRedo()
-            && lastOp.equals(nonce())
-            && results.firstResults.values().stream().noneMatch(FirstResult::cameAgain);
-    return untouched ? attempt(number() - 1) : Optional.empty();
-  }
-
-  /** Returns whether this attempt has been reopened, and no worker or lead has come since. */
-  public boolean awaitsRerun() {
-    return attempt(number() + 1).flatMap(Gather::attemptToRepeat).isPresent();
-  }
-
-  /** Returns when the first attempt began. */
-  public Moment firstOpenedAt() {
-    return attempts.began;
-  }
-
-  /** Returns when the next attempt began, if there is one. */
-  public Optional<Moment> reopenedAt() {
-    return attempt(number() + 1).map(Gather::openedAt);
   }
 
   /** Returns the newest attempt that has had a lead, and so knows its workers. */
@@ -379,25 +303,9 @@ public final class Gather extends Generation {
     return hasBegun() ? Set.of() : marks.redone();
   }
 
-  /** Returns whether a {@code redo} has ended this attempt, in which no worker had failed. */
-  public boolean wasCutShortByRedo() {
-    return !hasFailedWorker()
-        && attempt(number() + 1)
-            .filter(
-                next -> next.marks.begunByRedo() && end().orElseThrow().op().equals(next.nonce()))
-            .isPresent();
-  }
-
   /** Returns the digest of the command with which a worker last began its work. */
   public Optional<String> commandOf(String worker) {
     return Optional.ofNullable(attempts.commands.get(worker));
-  }
-
-  /** Returns the failures that a program has accepted, of the workers that have no result. */
-  public Map<String, StoredFailure> acceptedFailures() {
-    Map<String, StoredFailure> failures = new HashMap<>(marks.accepted());
-    failures.keySet().removeIf(results::hasResultOf);
-    return failures;
   }
 
   /** Returns how many starts, deliveries and leads all attempts have had together. */
@@ -435,11 +343,6 @@ public final class Gather extends Generation {
   /** Returns the workers that have failed or were lost. */
   public Set<String> failedWorkers() {
     return workers.unsuccessful();
-  }
-
-  /** Returns whether a worker has started, and may still deliver a result that counts. */
-  public boolean anyWorking() {
-    return open() && !running.isEmpty();
   }
 
   /** Returns false if the plan names other workers. */
@@ -488,20 +391,6 @@ public final class Gather extends Generation {
     return workers.placed(it -> it.failure().isEmpty()).keySet();
   }
 
-  Map<String, WorkerFailure> failures() {
-    Map<String, WorkerFailure> failures = new TreeMap<>();
-    storedFailures().forEach((worker, stored) -> failures.put(worker, stored.failure()));
-    return failures;
-  }
-
-  /** Returns the limits on results because of which workers have failed, sorted by worker. */
-  Map<String, Limit> limits() {
-    Map<String, Limit> limits = new TreeMap<>();
-    storedFailures()
-        .forEach((worker, stored) -> stored.limit().ifPresent(it -> limits.put(worker, it)));
-    return limits;
-  }
-
   Map<String, StoredFailure> storedFailures() {
     Map<String, StoredFailure> failures = new TreeMap<>();
     workers
@@ -521,56 +410,6 @@ public final class Gather extends Generation {
   /** If other workers record their starts, this one probably would have done so too. */
   boolean isUnstarted(String worker) {
     return workers.isAwaited(worker) && startOf(worker).isEmpty() && !workers.started().isEmpty();
-  }
-
-  /** Omits results that were only carried over, because a new attempt may have other workers. */
-  Set<String> unexpected() {
-    Set<String> others = workers.unexpected();
-    results.firstResults.forEach(
-        (worker, first) -> {
-          if (first.cameAgain() && !workers.hasPlace(worker)) {
-            others.add(worker);
-          }
-        });
-    return others;
-  }
-
-  /** Returns the workers beyond the number that the lead gave, whether they delivered or not. */
-  Set<String> surplus() {
-    Set<String> others = new TreeSet<>();
-    if (workers.allAccountedFor() && plan().orElseThrow().workers().isEmpty()) {
-      others.addAll(workersSeen().keySet());
-      others.addAll(late.delivered);
-      others.removeIf(workers::hasPlace);
-    }
-    return others;
-  }
-
-  Set<String> late() {
-    return new TreeSet<>(late.delivered);
-  }
-
-  /** Returns whether a worker has delivered after the end. */
-  public boolean cameLate(String worker) {
-    return late.delivered.contains(worker);
-  }
-
-  /**
-   * Returns whether the plan names a worker, or the worker has come to this or an earlier attempt.
-   */
-  public boolean hasWorker(String name) {
-    return workers.isAwaited(name) || workers.hasPlace(name) || attempts.hadWorker(name, number());
-  }
-
-  /** Returns whether an agent has been a lead of an earlier attempt, but not of this one. */
-  public boolean hasLedOnlyEarlier(String agent) {
-    return !hasLed(agent)
-        && !collectedBy(agent)
-        && earlierAndThis().anyMatch(it -> it.hasLed(agent) || it.collectedBy(agent));
-  }
-
-  Stream<Gather> earlierAndThis() {
-    return attempts.upTo(this).stream();
   }
 
   /** Returns whether a worker's success is part of the outcome. */
@@ -603,28 +442,12 @@ public final class Gather extends Generation {
     return !leads.runs().isEmpty() || (inProgram && !leads.collectors().isEmpty());
   }
 
-  /** Returns the missing workers whose commands are stopped when the gather ends. */
-  Set<String> stopping() {
-    return missing().stream()
-        .filter(it -> workers.startOf(it).filter(start -> start.task().stops()).isPresent())
-        .collect(Collectors.toSet());
-  }
-
   boolean hasLed(String agent) {
     return leads.latestCallOf(agent).isPresent();
   }
 
   boolean collectedBy(String lead) {
     return leads.collectors().contains(lead);
-  }
-
-  /** Returns the details of the failures that count, sorted by worker. */
-  public Map<String, ErrorDetail> errorDetails() {
-    Map<String, ErrorDetail> found = new TreeMap<>();
-    workers
-        .placed(it -> it.is(FAILED) && !it.detail().isEmpty())
-        .forEach((worker, fate) -> found.put(worker, fate.detail()));
-    return found;
   }
 
   /** Returns the receipt that a worker's record would get now, whatever its size. */
@@ -959,7 +782,7 @@ public final class Gather extends Generation {
     return end != null && needsOnlyExcuses(end.outcome()) ? excusedWords() : Optional.empty();
   }
 
-  private GatherTally tally() {
+  GatherTally tally() {
     return new GatherTally(plan().orElseThrow(), workers);
   }
 }

@@ -124,10 +124,10 @@ public record GatherSnapshot(
         gather.plan().flatMap(GatherPlan::atLeast),
         gather.waiting(),
         gather.succeeded(),
-        gather.failures(),
-        gather.unexpected(),
-        gather.late(),
-        gather.collected(),
+        gather.queries().failures(),
+        gather.queries().unexpected(),
+        gather.queries().late(),
+        gather.queries().collected(),
         gather.changedAt().wall());
   }
 
@@ -156,20 +156,20 @@ public record GatherSnapshot(
         gather.end().map(End::due).orElse(now.wall()),
         Map.copyOf(gather.lastReceipts()),
         gather.results().firstResults(),
-        gather.surplus(),
-        gather.retrying(),
+        gather.queries().surplus(),
+        gather.queries().retrying(),
         Names.sorted(gather.awaitedRetries().stream().map(GatherRecord.Deliver::agent).toList()),
-        gather.endedEarly(),
+        gather.queries().endedEarly(),
         gather.reopened(),
         gather.leads.collectors().size(),
         gather.plan(),
-        gather.errorDetails(),
-        gather.limits(),
+        gather.queries().errorDetails(),
+        gather.queries().limits(),
         gather.inputOrder(),
         gather.eachWithin().isPresent(),
-        gather.acceptedFailures(),
+        gather.queries().acceptedFailures(),
         stage,
         gather.isInProgram(),
-        gather.stopping());
+        gather.queries().stopping());
   }
 }

@@ -113,7 +113,7 @@ public final class TrimmedGather {
             Optional.empty(),
             false,
             Optional.empty(),
-            Optional.of(oldest.firstOpenedAt().wall()),
+            Optional.of(oldest.queries().firstOpenedAt().wall()),
             PhaseState.NONE));
     add(record);
     Set<String> left = outdated.workersLeft(whole);
@@ -156,7 +156,7 @@ public final class TrimmedGather {
 
   /** A program accepts failures when it returns, which may be after the next attempt has begun. */
   private Map<String, StoredFailure> acceptedBefore(Gather oldest) {
-    Map<String, StoredFailure> accepted = new TreeMap<>(oldest.acceptedFailures());
+    Map<String, StoredFailure> accepted = new TreeMap<>(oldest.queries().acceptedFailures());
     for (Gather earlier : oldest.attempts()) {
       Gather inTheEnd = whole.attempt(earlier.number()).orElseThrow();
       if (earlier.number() < oldest.number()

@@ -44,9 +44,9 @@
  *   <li><b>What callers get:</b> {@code SyncResults}, {@code SyncStatuses}, {@code GatherSnapshot}.
  *   <li><b>Phases:</b> {@code Membership}, {@code PhaseCall}, {@code PhaseAttempt}, {@code
  *       PhaseState}, {@code PhaseCount}, {@code SavedRound}.
- *   <li><b>One attempt of a gather:</b> {@code Gather}, {@code GatherPlan}, {@code EndRules},
- *       {@code GatherTally}, {@code Leads}, {@code Workers}, {@code LastDelivery}, {@code
- *       LateWork}.
+ *   <li><b>One attempt of a gather:</b> {@code Gather}, {@code GatherQueries}, {@code GatherPlan},
+ *       {@code EndRules}, {@code GatherTally}, {@code Leads}, {@code Workers}, {@code
+ *       LastDelivery}, {@code LateWork}.
  *   <li><b>Workers' results and their limits:</b> {@code GatherResults}, {@code Success}, {@code
  *       FirstResult}, {@code StoredFailure}, {@code ResultReference}, {@code ResultLimits}, {@code
  *       ResultRoom}.

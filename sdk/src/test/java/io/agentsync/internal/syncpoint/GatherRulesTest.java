@@ -69,7 +69,7 @@ class GatherRulesTest {
     expect(2);
 
     assertThat(gather().arrived()).containsExactly("b", "z");
-    assertThat(gather().unexpected()).containsExactly("a");
+    assertThat(gather().queries().unexpected()).containsExactly("a");
   }
 
   @Test
@@ -81,7 +81,7 @@ class GatherRulesTest {
     deliver("quick", 1);
 
     assertThat(outcome()).contains(SyncOutcome.COMPLETED);
-    assertThat(gather().failures()).isEmpty();
+    assertThat(gather().queries().failures()).isEmpty();
   }
 
   @Test
@@ -137,7 +137,7 @@ class GatherRulesTest {
     point.accept(timeout);
 
     assertThat(outcome()).contains(SyncOutcome.FORCED);
-    assertThat(gather().failures().get("b").kind()).isEqualTo(Kind.MISSING);
+    assertThat(gather().queries().failures().get("b").kind()).isEqualTo(Kind.MISSING);
   }
 
   @Test
@@ -181,7 +181,7 @@ class GatherRulesTest {
     List.of("a", "b", "c", "d").forEach(worker -> deliver(worker, 1));
 
     assertThat(outcome()).contains(SyncOutcome.COMPLETED);
-    assertThat(gather().failures()).isEmpty();
+    assertThat(gather().queries().failures()).isEmpty();
   }
 
   @Test
@@ -246,7 +246,7 @@ class GatherRulesTest {
 
     point.accept(new Collect(op(), 1, "b", at(1)));
 
-    assertThat(gather().collected()).isFalse();
+    assertThat(gather().queries().collected()).isFalse();
   }
 
   @Test
@@ -255,7 +255,7 @@ class GatherRulesTest {
     point.accept(timeout());
 
     assertThat(deliver("a", 1)).isEqualTo(Status.LATE);
-    assertThat(gather().late()).containsExactly("a");
+    assertThat(gather().queries().late()).containsExactly("a");
     assertThat(gather().payloads()).isEmpty();
   }
 
@@ -276,7 +276,7 @@ class GatherRulesTest {
     lead(Optional.empty(), "writer");
 
     assertThat(deliver("writter", 1)).isEqualTo(Status.UNEXPECTED);
-    assertThat(gather().unexpected()).containsExactly("writter");
+    assertThat(gather().queries().unexpected()).containsExactly("writter");
     assertThat(gather().missing()).containsExactly("writer");
   }
 
@@ -287,10 +287,10 @@ class GatherRulesTest {
     expect(2);
 
     point.accept(new Collect(op(), 1, "a", at(1)));
-    assertThat(gather().collected()).isFalse();
+    assertThat(gather().queries().collected()).isFalse();
 
     point.accept(new Collect(op(), 1, "b", at(1)));
-    assertThat(gather().collected()).isTrue();
+    assertThat(gather().queries().collected()).isTrue();
   }
 
   @Test
@@ -318,7 +318,7 @@ class GatherRulesTest {
 
     assertThat(deliver("b", 2)).isEqualTo(Status.TOO_LARGE);
     assertThat(gather().payloads()).containsOnlyKeys("a");
-    assertThat(gather().failures().get("b").message()).contains("16 MiB");
+    assertThat(gather().queries().failures().get("b").message()).contains("16 MiB");
   }
 
   @Test
@@ -381,7 +381,7 @@ class GatherRulesTest {
     point.accept(new Reopen(op(), 2, Optional.empty(), "operator", at(2)));
     point.accept(failure);
 
-    assertThat(gather().failures()).isEmpty();
+    assertThat(gather().queries().failures()).isEmpty();
   }
 
   private Gather gather() {

@@ -39,7 +39,7 @@ class ResultLimitsTest {
   @Test
   void g17_oneByteBeyondTwoGibibytesIsAFailureOfItsWorker() {
     assertThat(deliver(FULL, 1)).isEqualTo(Status.TOO_LARGE);
-    assertThat(newest().failures())
+    assertThat(newest().queries().failures())
         .containsExactly(entry("w" + FULL, ResultLimits.ATTEMPT_FULL.failure()));
   }
 

@@ -144,9 +144,9 @@ class TrimmedGatherPropertyTest {
           "attempt", gather.number(),
           "end", gather.end(),
           "outcome", gather.hasBegun() ? List.copyOf(gather.payloads().entrySet()) : List.of(),
-          "failures", gather.failures(),
+          "failures", gather.queries().failures(),
           "results", remembered(gather.results().allResults()),
-          "accepted", remembered(gather.acceptedFailures()),
+          "accepted", remembered(gather.queries().acceptedFailures()),
           "names", remembered(gather.displayNames()),
           "redone", gather.redone(),
           "missing", gather.missing());

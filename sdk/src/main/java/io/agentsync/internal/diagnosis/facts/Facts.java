@@ -333,7 +333,7 @@ public record Facts(
       return status.waited();
     }
     return gather
-        .flatMap(it -> it.startTimeOf(agent))
+        .flatMap(it -> it.queries().startTimeOf(agent))
         .map(start -> Duration.between(skipSleep(start), now()))
         .orElse(Duration.ZERO);
   }

@@ -230,7 +230,7 @@ public final class GatherRules {
     return named.isEmpty()
         ? NameList.EMPTY
         : NameList.of(
-            gather.orElseThrow().workersSeen().keySet().stream()
+            gather.orElseThrow().queries().workersSeen().keySet().stream()
                 .filter(other -> !named.contains(other))
                 .sorted()
                 .toList());

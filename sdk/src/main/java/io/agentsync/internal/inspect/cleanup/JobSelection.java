@@ -99,7 +99,7 @@ record JobSelection(
         return Optional.empty();
       }
       if (newest instanceof Gather gather
-          && !gather.collected()
+          && !gather.queries().collected()
           && gather.results().anySuccess()
           && !uncollected.old(gather)) {
         log.skippedJob(job.id(), uncollected.describeInJob(gather, wait.getKey().id()));
@@ -117,7 +117,7 @@ record JobSelection(
   /** An abandoned gather that is over and holds no result counts like a cancellation (G-14). */
   private boolean isCalledOff(Generation wait) {
     return wait instanceof Gather gather
-        && gather.abandoned()
+        && gather.queries().abandoned()
         && !gather.results().anySuccess()
         && (uncollected.contains(gather) || new DeadlineClock().judge(gather, now).isPresent());
   }

@@ -186,7 +186,10 @@ record JobTrimming(JournalStore store, Duration age, boolean dryRun, Moment now,
     JobLivenessCheck lives = new JobLivenessCheck(store, read, now);
     return read.stream()
         .filter(it -> own.problems.isEmpty())
-        .filter(it -> !lives.anyWorking(it) && it.gathers().noneMatch(Gather::anyWorking))
+        .filter(
+            it ->
+                !lives.anyWorking(it)
+                    && it.gathers().noneMatch(gather -> gather.queries().anyWorking()))
         .findFirst();
   }
 

@@ -66,7 +66,7 @@ final class StartedWorkers {
     for (JournalName name : names) {
       try {
         Optional<Gather> gather = reader.read(name).flatMap(reading -> reading.state().gather());
-        if (gather.isPresent() && !gather.get().collected()) {
+        if (gather.isPresent() && !gather.get().queries().collected()) {
           name.space().run().ifPresent(uncollectedRuns::add);
         }
         gather

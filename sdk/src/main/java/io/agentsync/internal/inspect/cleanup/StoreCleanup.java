@@ -445,7 +445,7 @@ public final class StoreCleanup {
     }
     if (!removed) {
       log.skipped(Kind.SYNC_POINT, name.id(), "it is in use again" + run);
-    } else if (newest instanceof Gather gather && !gather.collected()) {
+    } else if (newest instanceof Gather gather && !gather.queries().collected()) {
       log.removed(Kind.SYNC_POINT, name.id(), uncollected.describe(gather, run));
     } else {
       SyncOutcome outcome = newest.end().orElseThrow().outcome();

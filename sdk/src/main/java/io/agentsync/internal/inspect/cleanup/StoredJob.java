@@ -204,7 +204,8 @@ record StoredJob(
     // The session of a dead lead shows why a gather is not collected (G-15).
     return Stream.concat(
         newest()
-            .filter(it -> it.open() || (it instanceof Gather gather && !gather.collected()))
+            .filter(
+                it -> it.open() || (it instanceof Gather gather && !gather.queries().collected()))
             .flatMap(it -> it.claims().stream())
             .flatMap(it -> it.session().stream()),
         agents.values().stream()

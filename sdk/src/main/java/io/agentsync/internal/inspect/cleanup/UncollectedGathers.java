@@ -25,7 +25,7 @@ record UncollectedGathers(JournalStore store, Optional<Duration> maxAge, Moment 
    */
   boolean contains(Generation newest) {
     return newest instanceof Gather gather
-        && (gather.open() ? unattended(gather) : !gather.collected());
+        && (gather.open() ? unattended(gather) : !gather.queries().collected());
   }
 
   /** Returns whether an open gather has neither a running deadline nor a lead that is waiting. */

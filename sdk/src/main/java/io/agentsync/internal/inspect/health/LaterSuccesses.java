@@ -9,7 +9,6 @@ import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.registry.RegistrationPeriod;
-import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
@@ -159,7 +158,7 @@ public final class LaterSuccesses {
         .filter(
             it ->
                 it.state() == SyncState.COMPLETED
-                    && it.asGather().map(Gather::collected).orElse(true))
+                    && it.asGather().map(gather -> gather.queries().collected()).orElse(true))
         .map(
             it -> new Success(SyncSpaces.scopeOf(name.space()), it.end().orElseThrow().at().wall()))
         .toList();

@@ -88,7 +88,11 @@ final class TroubledAgents {
       return;
     }
     read.subjects()
-        .forEach(it -> it.gather().filter(Gather::abandoned).ifPresent(this::noteWorkers));
+        .forEach(
+            it ->
+                it.gather()
+                    .filter(gather -> gather.queries().abandoned())
+                    .ifPresent(this::noteWorkers));
     if (!troubled.isEmpty()) {
       waitsOfRuns.put(scope, read.subjects());
     }
@@ -128,6 +132,7 @@ final class TroubledAgents {
 
   private void noteWorkers(Gather gather) {
     gather
+        .queries()
         .workersSeen()
         .forEach(
             (worker, at) -> {

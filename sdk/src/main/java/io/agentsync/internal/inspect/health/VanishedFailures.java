@@ -163,9 +163,9 @@ public final class VanishedFailures {
   private boolean mayHaveFailed(Generation wait) {
     return wait.end().filter(end -> end.at().wall().isBefore(since)).isEmpty()
         && !wait.isExcusedByProgram()
-        && wait.asGather().filter(Gather::wasCutShortByRedo).isEmpty()
+        && wait.asGather().filter(it -> it.queries().wasCutShortByRedo()).isEmpty()
         && (wait.state() == SyncState.ERROR
-            || (wait instanceof Gather gather && !gather.collected()));
+            || (wait instanceof Gather gather && !gather.queries().collected()));
   }
 
   private Optional<Found> explain(
@@ -174,7 +174,7 @@ public final class VanishedFailures {
     Optional<Explanation> cause =
         wait instanceof Gather gather
                 && (gather.state() != SyncState.ERROR
-                    || gather.abandoned()
+                    || gather.queries().abandoned()
                     || (gather.plan().isEmpty() && !gather.reopened()))
             ? diagnoser.lostLead(name, gather)
             : diagnoser

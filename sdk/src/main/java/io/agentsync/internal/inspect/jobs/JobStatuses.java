@@ -29,7 +29,9 @@ final class JobStatuses {
     List<Stage> stages =
         waits.stream()
             .filter(it -> it.decisive().gather().filter(gather -> !gather.isUnused()).isPresent())
-            .sorted(Comparator.comparing(it -> it.gather().orElseThrow().firstOpenedAt().wall()))
+            .sorted(
+                Comparator.comparing(
+                    it -> it.gather().orElseThrow().queries().firstOpenedAt().wall()))
             .map(it -> stage(it.name().id(), it.decisive().gather().orElseThrow()))
             .toList();
     return new JobStatus(

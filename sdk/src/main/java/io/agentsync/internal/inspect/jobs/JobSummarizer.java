@@ -225,7 +225,7 @@ record JobSummarizer(
   private Optional<Note> failedRerun() {
     return job.waits().stream()
         .flatMap(it -> it.gather().stream())
-        .filter(it -> it.attemptToRepeat().isPresent())
+        .filter(it -> it.queries().attemptToRepeat().isPresent())
         .flatMap(
             reopened ->
                 job.verdict().failed().stream()

@@ -103,6 +103,7 @@ final class ArrivalsInJob {
             .status()
             .failures();
     gather
+        .queries()
         .workersSeen()
         .forEach(
             (worker, at) -> {

@@ -214,7 +214,7 @@ record GatherWorld(
     }
     if (byAge
         || hazards.contains(Hazard.CLEANUP_IGNORES_LEADS)
-        || (hazards.contains(Hazard.CLEANUP) && gather.collected())) {
+        || (hazards.contains(Hazard.CLEANUP) && gather.queries().collected())) {
       fold().closing(false, any -> true, "removed", NOW).ifPresent(records::add);
     }
     return records.stream();

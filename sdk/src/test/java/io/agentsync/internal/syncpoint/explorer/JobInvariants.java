@@ -55,7 +55,7 @@ final class JobInvariants {
     return world
         .fold()
         .gather()
-        .filter(it -> it.collected() && !anyKilled)
+        .filter(it -> it.queries().collected() && !anyKilled)
         .filter(it -> world.told().stream().noneMatch(told -> told.attempt() == it.number()))
         .map(it -> "results can be removed before a lead has them");
   }

@@ -249,7 +249,7 @@ record JobWorld(
           .deadlines()
           .forEach(it -> records.add(gather.endAtDeadline(it, "timeout" + gather.number(), NOW)));
     }
-    if (hazards.contains(Hazard.EXPIRY) && (canceled || gather.collected())) {
+    if (hazards.contains(Hazard.EXPIRY) && (canceled || gather.queries().collected())) {
       fold().closing(false, any -> true, "removed", NOW).ifPresent(records::add);
     }
     if (!gather.open() || gather.plan().isEmpty() || !hasWaitingLead()) {
