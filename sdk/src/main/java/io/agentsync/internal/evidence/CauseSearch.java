@@ -309,7 +309,7 @@ final class CauseSearch {
           Map.of(),
           Optional.empty());
     }
-    Optional<Instant> past = end.filter(any -> isPast(end, now));
+    Optional<Instant> past = isPast(end, now) ? end : Optional.empty();
     RootCauses causes = diagnoser.around(point.name(), generation, point.past(), past);
     Optional<RootCause> ofFailure = causes.ofFailure(point.name().id());
     // Time alone makes an agent suspicious that is unknown or gone, or that is making no progress.
