@@ -34,7 +34,7 @@ import java.util.function.Consumer;
  *
  * <p>This class finds the {@link Link}s between waits, and {@link LinkedWaits} moves the shares. A
  * wait may be linked to any other, so all stay in memory until {@link #finish}, or until they fill
- * a quarter of the heap. This class is not thread-safe.
+ * the memory that the caller allows. This class is not thread-safe.
  */
 public final class WaitChains {
 
@@ -48,7 +48,6 @@ public final class WaitChains {
 
   private static final long BYTES_PER_WAIT = 500;
   private static final long BYTES_PER_SPAN = 70;
-  private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
   /** One wait at a barrier. */
   static final class Node {
@@ -94,13 +93,15 @@ public final class WaitChains {
     }
   }
 
+  private final long mostBytes;
   private final Consumer<ChargedWait> results;
   private final Map<Scope, List<Node>> byScope = new LinkedHashMap<>();
   private final Map<String, String> names = new HashMap<>();
   private final Map<Optional<Domain>, Optional<Domain>> domains = new HashMap<>();
   private long bytes;
 
-  public WaitChains(Consumer<ChargedWait> results) {
+  public WaitChains(long mostBytes, Consumer<ChargedWait> results) {
+    this.mostBytes = mostBytes;
     this.results = results;
   }
 
@@ -126,7 +127,7 @@ public final class WaitChains {
         .computeIfAbsent(wait.heading().name().scope(), any -> new ArrayList<>())
         .add(new Node(wait.with(Map.copyOf(charges)), began, roots, kept));
     bytes += BYTES_PER_WAIT + BYTES_PER_SPAN * kept.size();
-    if (bytes > MOST_BYTES) {
+    if (bytes > mostBytes) {
       // It is better to lose the links to the later waits than to run out of memory.
       finish();
     }

@@ -43,6 +43,8 @@ final class ChargeCollector {
   /** Bounds the memory. The agents of this many waits are read together. */
   private static final int MOST_ASIDE = 2_000;
 
+  private static final long MOST_CHAIN_BYTES = Runtime.getRuntime().maxMemory() / 4;
+
   private record Uncharged(Heading heading, WaitCharges charges, Roots roots) {}
 
   private final WaiterLives lives;
@@ -55,7 +57,7 @@ final class ChargeCollector {
     this.lives = lives;
     this.now = now;
     this.results = results;
-    this.chains = new WaitChains(results);
+    this.chains = new WaitChains(MOST_CHAIN_BYTES, results);
   }
 
   void add(JoinedWait wait) {
