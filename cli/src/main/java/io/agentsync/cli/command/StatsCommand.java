@@ -293,7 +293,8 @@ final class StatsCommand extends Subcommand<Object> {
               ? nagiosLine(synchronizer, verdict(synchronizer, reports, diagnosis), diagnosis)
               : NagiosLine.unknown(diagnosis.problems().get(0).path() + " cannot be read");
     } catch (AgentSyncException | CommandException e) {
-      line = NagiosLine.of(e);
+      String reason = String.valueOf(e.getMessage());
+      line = ServerOutage.explains(e) ? NagiosLine.outage(reason) : NagiosLine.unknown(reason);
     }
     call.answers().write(TextEscaper.message(line.text()) + "\n");
     return line.code();

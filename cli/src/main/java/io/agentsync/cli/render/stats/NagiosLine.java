@@ -2,21 +2,15 @@ package io.agentsync.cli.render.stats;
 
 import io.agentsync.model.Cause;
 import io.agentsync.model.Severity;
-import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.ScopedName;
-import io.agentsync.model.text.Throwables;
-import java.io.FileNotFoundException;
-import java.nio.file.FileSystemException;
-import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLHandshakeException;
 
 /**
  * The result of a health check in the plugin format of Nagios and compatible systems.
@@ -55,22 +49,9 @@ public record NagiosLine(int code, String text) {
             .formatted(worst.replace('|', '/'), more, unhealthy.size(), waiting(causes)));
   }
 
-  /** Returns the result if the check has failed. An outage of the server has to page someone. */
-  public static NagiosLine of(RuntimeException failure) {
-    String reason = String.valueOf(failure.getMessage());
-    boolean isOutage =
-        failure instanceof StoreUnreachableException
-            && Throwables.chain(failure).stream().noneMatch(NagiosLine::isAboutOwnSettings);
-    return isOutage ? line(2, reason.replace('|', '/')) : unknown(reason);
-  }
-
-  /** The client's settings for TLS do not fit, or name a file or class that cannot be used. */
-  private static boolean isAboutOwnSettings(Throwable cause) {
-    return cause instanceof GeneralSecurityException
-        || cause instanceof SSLHandshakeException
-        || cause instanceof FileNotFoundException
-        || cause instanceof FileSystemException
-        || cause instanceof ReflectiveOperationException;
+  /** Returns the result if the server is down, which has to page someone. */
+  public static NagiosLine outage(String reason) {
+    return line(2, reason.replace('|', '/'));
   }
 
   /** Returns the result if the check is misused, or cannot read the store. */

@@ -1,8 +1,7 @@
-package io.agentsync.cli.health;
+package io.agentsync.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.cli.render.stats.NagiosLine;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
@@ -37,15 +36,15 @@ class NagiosOutageTest {
   }
 
   @Test
-  void aRejectedLoginIsUnknown() {
-    assertThat(NagiosLine.of(new StoreException("db", "rejected", null)).code()).isEqualTo(3);
+  void aRejectedLoginIsNotAnOutage() {
+    assertThat(ServerOutage.explains(new StoreException("db", "rejected", null))).isFalse();
   }
 
   @Test
-  void aCertificateThatIsNotTrustedIsUnknown() {
+  void aCertificateThatIsNotTrustedIsNotAnOutage() {
     IOException handshake = new IOException(new CertificateException());
 
-    assertThat(NagiosLine.of(new StoreUnreachableException("db", "TLS", handshake)).code())
-        .isEqualTo(3);
+    assertThat(ServerOutage.explains(new StoreUnreachableException("db", "TLS", handshake)))
+        .isFalse();
   }
 }
