@@ -76,15 +76,16 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Thread safety.</b> This class is thread-safe, and any number of agents can share one
  * instance.
  *
- * <p><b>Stages.</b> A stage of any future of this library may block, wait at another sync point or
- * close the synchronizer. All stages may overlap, in any order. Up to 2,000 run at a time, on
- * daemon threads, which neither {@link #close} nor the JVM's exit waits for. They have the context
- * class loader of the thread that made the call. As with any {@link CompletableFuture}, a thread
- * may run stages itself when it adds one after the wait has ended, cancels or completes the future,
- * or blocks on it without a timeout. On the future that a call returns, {@code isDone}, {@code
- * getNow} and {@code get} with a timeout never run a stage. Instead, that {@code get} waits for the
- * stages that were added before it, unless they are {@code Async}, until one second after the
- * outcome at most. If a stage may take longer, wait for the future that you got when you added it.
+ * <p><b>Callbacks.</b> A callback (a dependent stage) of any future of this library may block, wait
+ * at another sync point or close the synchronizer. All callbacks may overlap, in any order. Up to
+ * 2,000 run at a time, on daemon threads, which neither {@link #close} nor the JVM's exit waits
+ * for. They have the context class loader of the thread that made the call. As with any {@link
+ * CompletableFuture}, a thread may run callbacks itself when it adds one after the wait has ended,
+ * cancels or completes the future, or blocks on it without a timeout. On the future that a call
+ * returns, {@code isDone}, {@code getNow} and {@code get} with a timeout never run a callback.
+ * Instead, that {@code get} waits for the callbacks that were added before it, unless they are
+ * {@code Async}, until one second after the outcome at most. If a callback may take longer, wait
+ * for the future that you got when you added it.
  */
 public final class AgentSynchronizer implements AutoCloseable {
 
@@ -331,7 +332,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    * where their outcomes are returned immediately.
    *
    * <p><b>Giving up.</b> Unless the generation has already ended, the arrival is withdrawn when you
-   * cancel, complete or time out the future or the last stage that depends on it, or when the last
+   * cancel, complete or time out the future or the last future that depends on it, or when the last
    * thread blocked in {@code get()} is interrupted. The arrival is <em>not</em> withdrawn in these
    * cases:
    *

@@ -60,13 +60,14 @@ import org.jspecify.annotations.Nullable;
  * registry shows that the agent is running and where it is waiting. Each execution starts as if the
  * process had just been launched; see {@link AgentSynchronizer#beginAnew}.
  *
- * <p><b>Failures.</b> If a stage throws an exception, the agent withdraws its arrivals, calls
- * {@link #cleanup} and rethrows the exception, with any later ones added as suppressed exceptions.
- * It then stays registered with the status {@code ERROR} until it is executed again or {@link
- * SynchronizedAgentRegistry#cleanupStaleAgents} removes it. Other agents keep waiting for it while
- * its process is running, except under {@link Agents}. An agent that stops because it is
- * interrupted, its synchronizer is closed or the JVM shuts down is deregistered instead. In a job,
- * a failed agent is deregistered too, and its exception ends the waits that need it.
+ * <p><b>Failures.</b> If one of these methods throws an exception, the agent withdraws its
+ * arrivals, calls {@link #cleanup} and rethrows the exception, with any later ones added as
+ * suppressed exceptions. It then stays registered with the status {@code ERROR} until it is
+ * executed again or {@link SynchronizedAgentRegistry#cleanupStaleAgents} removes it. Other agents
+ * keep waiting for it while its process is running, except under {@link Agents}. An agent that
+ * stops because it is interrupted, its synchronizer is closed or the JVM shuts down is deregistered
+ * instead. In a job, a failed agent is deregistered too, and its exception ends the waits that need
+ * it.
  *
  * <p><b>Long-lived teams.</b> Agents that go through the same phases again and again use {@link
  * #joinPhases}, which lets any of them be restarted.
@@ -153,7 +154,7 @@ public abstract class SynchronizedAgent {
 
   /**
    * Releases the agent's resources. This is called once in every execution, even if an earlier
-   * stage has failed. The default implementation does nothing.
+   * method has thrown an exception. The default implementation does nothing.
    *
    * @throws Exception if the cleanup fails, which makes the execution fail
    */
@@ -421,7 +422,7 @@ public abstract class SynchronizedAgent {
    * @throws AgentConflictException if another agent is using the name
    * @throws AgentSyncException if this instance is already executing, {@link #validateConfig}
    *     returns false, or the store fails while the agent is being registered
-   * @throws Exception if one of the stages throws it
+   * @throws Exception if one of the life cycle's methods throws it
    */
   public Map<String, Object> execute() throws Exception {
     if (!executing.compareAndSet(false, true)) {

@@ -59,10 +59,11 @@
  *
  * <h2 id="deadlines">Deadlines</h2>
  *
- * <p>Every wait has a deadline, which by default is 30 seconds after the first arrival. The first
- * agent to arrive sets the deadline for everyone. A later agent takes it over, unless that agent's
- * call has a timeout that expires sooner. An operator can {@linkplain
- * io.agentsync.AgentSynchronizer#extendSync extend} the deadline.
+ * <p>A generation has a deadline, which by default is 30 seconds after the first arrival, or 30
+ * minutes for {@link io.agentsync.AgentSynchronizer#arrive}. The first agent to arrive sets the
+ * deadline for everyone. A later agent takes it over, unless that agent's call has a timeout that
+ * expires sooner. An operator can {@linkplain io.agentsync.AgentSynchronizer#extendSync extend} the
+ * deadline.
  *
  * <h2 id="outcomes">Outcomes</h2>
  *
