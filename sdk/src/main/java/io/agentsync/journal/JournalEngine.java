@@ -10,7 +10,8 @@ import java.util.function.Supplier;
  * discovered with {@link java.util.ServiceLoader}.
  *
  * <p>An engine implements this interface, {@link JournalStore} with its sessions and locks, {@link
- * Journal} and {@link Notifier}. It may also implement {@link StoreCheckup}.
+ * Journal} and {@link Notifier}. It may also implement {@link StoreCheckup}. An engine for several
+ * machines also needs a {@link ServerClock}.
  */
 public interface JournalEngine {
 

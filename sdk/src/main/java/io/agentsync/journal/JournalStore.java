@@ -51,7 +51,8 @@ public interface JournalStore extends AutoCloseable {
 
   /**
    * Returns the location of the store, for use in messages and suggested commands. It must open the
-   * same store again, and must not contain a password.
+   * same store again, and must not contain a password. It also identifies the store within a
+   * process.
    */
   String location();
 
@@ -84,6 +85,12 @@ public interface JournalStore extends AutoCloseable {
    * Returns whether the store may hold gigabytes of results, each in a journal of its own. If the
    * store is on a server, an append that has returned must then be durable without {@link
    * Journal#sync}.
+   *
+   * <p>A job then stores each large result in a journal of the kind {@code jobresults}, with
+   * appends of about 512 KiB. The results of one gather may take 2 GiB instead of 16 MiB, so the
+   * default is {@code false}, which ZooKeeper keeps. In PostgreSQL, such a result is a row of
+   * {@code journal} with that kind and the job's ID in {@code run}, and its parts are in {@code
+   * records}. A store that wraps another one has to pass this method on.
    */
   default boolean holdsLargeResults() {
     return false;
@@ -99,6 +106,9 @@ public interface JournalStore extends AutoCloseable {
    * Lists every name of the given kind that has a journal, a tombstone or a history, in all runs,
    * with the most recently changed first. A remote engine does this in a few requests.
    *
+   * <p>If a store on a server implements this method, the library calls it instead of {@code list}.
+   * Journals that are stored under an invalid name are then not reported.
+   *
    * @return empty if this would be no cheaper than listing the spaces one by one
    */
   default Optional<List<Listing>> listAll(String kind) {
@@ -107,7 +117,8 @@ public interface JournalStore extends AutoCloseable {
 
   /**
    * Like {@link #listAll(String)}, but only in the given runs. A remote engine should override this
-   * method, so that its cost does not depend on the number of other runs.
+   * method, so that its cost does not depend on the number of other runs. A call may name thousands
+   * of runs.
    */
   default Optional<List<Listing>> listAll(String kind, Set<String> runs) {
     return listAll(kind)
@@ -123,6 +134,12 @@ public interface JournalStore extends AutoCloseable {
    * exact outside of runs and in the given runs. Elsewhere, it may notice late that the name of a
    * job is also used for a run.
    *
+   * <p>Override it only if {@code listAll} has to look into every job to find the runs. That is so
+   * in a directory and in ZooKeeper, where runs and jobs have the same parent. There, a waiting
+   * process remembers which children it can skip, and checks a few of those again each time. It
+   * still reads the names of all children. Reports on the whole store and the cleanup do not use
+   * this memory.
+   *
    * @param kind a kind that jobs do not have
    * @return empty if this would be no cheaper than {@code listAll}
    */
@@ -137,6 +154,12 @@ public interface JournalStore extends AutoCloseable {
    *
    * <p>The engine omits a run that has no such journal, or has a tombstone or a history of these
    * kinds. It may omit any other run, which is then read in full. The consumer may call the store.
+   *
+   * <p>A store may have tens of thousands of finished jobs, so this method should read no records.
+   * A wrong version makes a report show an old state, whereas a missing one only costs time, so
+   * omit a run if you are not sure. For example, a directory gives no version to a run with a file
+   * that is less than three seconds old, because a file's modification time is too coarse to show a
+   * second change. If your engine has such a rule, override {@code settle()} in your contract test.
    *
    * <p>Reports save this and all other versions by location, so a store that is created again there
    * must not use the same numbers for other contents.
@@ -328,7 +351,11 @@ public interface JournalStore extends AutoCloseable {
    * its first record and stays open until the reader returns. A journal that is being removed at
    * the time may be omitted.
    *
-   * <p>If the reader throws an exception, the call ends with that exception.
+   * <p>If the reader throws an exception, the call ends with that exception. Fetch a journal only
+   * as it is read, because the reader may need only its first record.
+   *
+   * <p>An engine keeps at most 64 MiB of history for each name, and lets {@link Retention} decide
+   * which journals are old enough to delete.
    */
   void history(JournalName name, Consumer<Journal> reader);
 
@@ -398,7 +425,8 @@ public interface JournalStore extends AutoCloseable {
 
   /**
    * Acquires a lock that only one thread, across all processes, can hold at a time. The lock is
-   * released automatically if its process exits.
+   * released automatically if its process exits. A process that loses a lock along with its
+   * connection must not continue to remove journals under that lock.
    *
    * @param purpose the name of the lock, a lowercase word
    * @param maxWait how long to wait for the lock
@@ -437,7 +465,8 @@ public interface JournalStore extends AutoCloseable {
 
   /**
    * Like {@link #notes(String)}, but any slot other than the given ones may be empty or missing. A
-   * busy session has thousands of notes, so an engine should override this method.
+   * busy session has thousands of notes, so an engine should override this method. Otherwise, a
+   * takeover reads all heartbeats of the dead process for each job.
    */
   default List<byte[]> notes(String session, Set<Integer> slots) {
     return notes(session);
@@ -459,7 +488,7 @@ public interface JournalStore extends AutoCloseable {
 
   /**
    * Like {@link #readSessions(Set)}, but needs only the notes in the given slots, as in {@link
-   * #notes(String, Set)}.
+   * #notes(String, Set)}. Override it for the same reason.
    */
   default Map<String, SessionState> readSessions(Set<String> sessions, Set<Integer> slots) {
     return readSessions(sessions);
@@ -513,6 +542,9 @@ public interface JournalStore extends AutoCloseable {
    * Returns a view of this store for callers that do their own retrying. If the store is
    * unreachable, calls on the view throw a {@link StoreUnreachableException} within about a second.
    * Closing this store also closes the view.
+   *
+   * <p>During an outage, all calls on the view must share one such timeout, rather than wait for a
+   * second each. A transfer that is making progress is not an outage.
    */
   default JournalStore withShortTimeout() {
     return this;

@@ -16,6 +16,8 @@ import org.slf4j.LoggerFactory;
  *   <li>A <em>staged</em> journal is still being written. Its name is its ID.
  *   <li>A <em>detached</em> journal has been replaced. It is archived, which tells its readers that
  *       it is no longer current. Its name is empty too, so the pages of the history begin after it.
+ *       The earliest releases with PostgreSQL take it for history without a name, and prune it like
+ *       any other.
  * </ul>
  */
 record PostgresReplacements(Tables tables) {

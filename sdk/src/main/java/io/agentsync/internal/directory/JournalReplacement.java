@@ -17,7 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Replaces a journal by renaming a temporary file over it. Processes that have the old file open
- * keep it, and the kernel frees it when the last of them closes it.
+ * keep it, and the kernel frees it when the last of them closes it. The next replacement in that
+ * space, or {@code deleteLeftovers}, deletes a leftover temporary file of any age.
  */
 record JournalReplacement(DirectoryLayout layout, OwnFiles own) {
 

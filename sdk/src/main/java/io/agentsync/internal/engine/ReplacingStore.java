@@ -15,7 +15,8 @@ public interface ReplacingStore {
 
   /**
    * How long a server keeps a replaced journal for its readers, and an unfinished one for its
-   * writer. The next replacement or {@code deleteLeftovers} after that time deletes it.
+   * writer. The next replacement or {@code deleteLeftovers} after that time deletes it. A reader
+   * that is still not done then reaches the end early, as with pruned history.
    */
   Duration KEPT_FOR = Duration.ofMinutes(15);
 
