@@ -116,7 +116,11 @@ final class Failure extends SQLException {
         : error;
   }
 
-  /** Translates an error that occurred while a connection was being opened. */
+  /**
+   * Translates an error that occurred while a connection was being opened. Proxies report most
+   * errors with one SQLSTATE, {@code XX000} or {@code 08P01}. These are retried like any outage,
+   * unless the message says that the password, user, database, address or lack of TLS was refused.
+   */
   static Failure ofLogin(SQLException error) {
     // The driver wraps the errors of TlsSockets.
     if (error.getCause() instanceof Failure known) {

@@ -17,7 +17,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Rules for an agent that is restarted again and again, and so looks healthy most of the time. */
+/**
+ * Rules for an agent that is restarted again and again, and so looks healthy most of the time. Its
+ * cause is {@code DIED} or {@code LEFT}, even while it is running.
+ */
 final class CrashLoopRules {
 
   /** One crash followed by a restart is an ordinary retry. */

@@ -51,6 +51,9 @@ final class EarlierPassRules {
   /**
    * Applies if the agent has passed here once since its start, has arrived nowhere since, and every
    * waiting agent has been restarted since. In a run, a restarted agent gets that outcome again.
+   *
+   * <p>The cause states both facts, and advises a restart of the team if it meets only once. A
+   * cleanup hides the evidence, and so does the clean stop of an unregistered agent.
    */
   private static Optional<EarlierPass> beforeRestart(MissingAgent agent, Pass pass) {
     Set<String> waiting = agent.here().arrived();

@@ -76,7 +76,11 @@ final class EndedAgentRules {
         .map(it -> OtherAgentsText.earlierEnd(agent.id(), Optional.empty()));
   }
 
-  /** Applies if a registered agent has reported an error, or its process is proven dead. */
+  /**
+   * Applies if a registered agent has reported an error, or its process is proven dead. An agent
+   * that has arrived since it reported {@code ERROR}, and has thrown nothing, is {@code FAILED}
+   * too. The cause then gives that arrival, and the command that clears the status.
+   */
   static Optional<Absence> failedOrDied(MissingAgent agent) {
     return agent
         .registered()

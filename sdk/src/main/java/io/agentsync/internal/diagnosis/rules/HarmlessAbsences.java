@@ -9,7 +9,11 @@ import io.agentsync.model.Severity;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Recognizes the absences that are part of healthy quorums, gathers, retries and reruns. */
+/**
+ * Recognizes the absences that are part of healthy quorums, gathers, retries and reruns. For
+ * example, an agent that has just left in what looks like a rerun or a retry raises no alarm at
+ * first.
+ */
 final class HarmlessAbsences {
 
   /** By sync point, so that a large team is counted only once. */

@@ -23,6 +23,7 @@ public final class Interruptions {
 
   /**
    * Returns the pause as the cause, unless something is known to be wrong with a missing agent.
+   * That cause is {@code STOPPED}, and is about the waiting agents.
    *
    * @param paused the agents that waited in this process
    */

@@ -77,7 +77,10 @@ public final class LatecomerRules {
         .filter(it -> it.kind() == Guess.Kind.IN_POOL);
   }
 
-  /** Applies if the agent waited until the end of a generation that all waiting agents missed. */
+  /**
+   * Applies if the agent waited until the end of a generation that all waiting agents missed. The
+   * cause is {@code GONE_ON}, which names the latecomers once the wait has failed.
+   */
   static Optional<Absence> missedItsWait(MissingAgent agent, Absence own) {
     if (!(own.reason() instanceof GoneOn gone) || !gone.syncId().equals(agent.here().syncId())) {
       return Optional.empty();

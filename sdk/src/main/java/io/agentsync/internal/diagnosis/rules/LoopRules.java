@@ -218,7 +218,11 @@ public record LoopRules(LastSeenIndex lastSeenIndex, Instant horizon) {
         : Optional.empty();
   }
 
-  /** Applies if a missing agent's failure ended the previous generation before the others came. */
+  /**
+   * Applies if a missing agent's failure ended the previous generation before the others came. The
+   * agent has arrived with {@code FAILED}, and has to be registered or waiting. The cause gives
+   * that report first, and suggests {@code abort} in place of {@code excuse}.
+   */
   private Optional<Reason> missedFailure(Set<String> agents, Facts at, Proof proof) {
     Generation before = at.past().previous().orElse(null);
     if (before == null) {

@@ -134,7 +134,11 @@ record MissingAgent(
         .orElse(Style.UNKNOWN);
   }
 
-  /** Returns what the registry shows of the agent. Its next arrival ends an action. */
+  /**
+   * Returns what the registry shows of the agent. Its next arrival or delivery ends an action,
+   * which is then shown only as what the agent last reported. That needs a journal that was not
+   * cleaned up.
+   */
   LastSign sign(AgentInfo info) {
     boolean over =
         info.lastAction().isPresent()

@@ -93,8 +93,9 @@ public final class UnknownAgentRules {
   }
 
   /**
-   * Applies if a running process holds the name for another job. Its samples say nothing about this
-   * wait. Jobs may be queued, so this is an alarm only if that process appears to be stuck.
+   * Applies if a running process holds the name for another job or run, or for a gather that has
+   * ended. Its samples say nothing about this wait. Jobs may be queued, so this is an alarm only if
+   * that process appears to be stuck, or the deadline is near.
    */
   static Optional<Absence> nameInUse(MissingAgent agent) {
     AgentInfo holder = agent.registered().orElse(null);
@@ -253,7 +254,10 @@ public final class UnknownAgentRules {
                     .with(it -> it.hinting(Guess.Kind.WRONG_NAME.about(""))));
   }
 
-  /** Applies if the waiting process has created the agent, and no record shows it running. */
+  /**
+   * Applies if the waiting process has created the agent, and no record shows it running. That fact
+   * is reported in the waiting process, and in the stored cause.
+   */
   static boolean wasCreatedByWaiter(MissingAgent agent, Reason own) {
     LastProcess last = own.work().lastProcess();
     boolean unseen =
