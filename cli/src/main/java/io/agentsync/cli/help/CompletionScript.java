@@ -12,7 +12,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Generates the bash completion script. */
+/** Generates the bash completion script. The script that picocli generates cannot complete IDs. */
 public final class CompletionScript {
 
   private static final String TEMPLATE =

@@ -26,8 +26,10 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p>A command whose output is captured finds a wrapper first on its {@code PATH}, which starts the
  * next Node with a preload. Both files stay in the user's cache. A process that cannot read them
- * simply finds the real Node, whereas a preload in {@code NODE_OPTIONS} would crash it. For a Node
- * that bypasses the wrapper, see {@link CutCheck}. This class is thread-safe.
+ * simply finds the real Node, whereas a preload in {@code NODE_OPTIONS} would crash it, as under
+ * another user or in a sandbox. A preload with {@code --import} needs no file, but Node 16 refuses
+ * it, and it breaks entry points such as {@code app.ts}. For a Node that bypasses the wrapper, see
+ * {@link CutCheck}. This class is thread-safe.
  */
 final class BlockingNode {
 

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  * <p>So this class asks the C library for its translations, once, when the first such error occurs.
  * Java cannot call {@code gettext}, but bash does for a string such as {@code $"Broken pipe"}.
  * Measuring is no substitute: Java sees neither inodes nor quotas, and a shortage may be over by
- * the time it is measured.
+ * the time it is measured. The library cannot change the locale of an application either, and
+ * retrying every unknown error (SP-12) would also retry a wrong path.
  */
 public enum SystemError {
   NO_SPACE("No space left on device", "Disk quota exceeded"),

@@ -15,7 +15,8 @@ import org.slf4j.LoggerFactory;
  * loader. Once only daemons are left in the group, the launcher interrupts them, waits for them,
  * and closes the loader. A shutdown hook comes too late, because it can no longer load a class. So
  * under a launcher, one daemon in the program's group waits for that interrupt. The library's other
- * threads are {@linkplain Threads#daemon outside the group}, and keep working until then.
+ * threads are {@linkplain Threads#daemon outside the group}, and keep working until then. Inside
+ * the group, the interrupt would break ZooKeeper's client.
  */
 public final class ExitHook {
 

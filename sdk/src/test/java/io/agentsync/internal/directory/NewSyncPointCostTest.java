@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Limits the system calls that name a path in the store when two agents in one process meet at a
- * new sync point. Each check protects against something:
+ * new sync point. The same paths are checked several times, because each answer can change between
+ * two steps. Each check protects against something:
  *
  * <ul>
  *   <li>The directory of a space, before a journal is opened or created: a symbolic link that leads

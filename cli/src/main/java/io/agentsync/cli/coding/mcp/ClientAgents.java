@@ -21,6 +21,9 @@ import java.util.function.Consumer;
  * Keeps a client's agents registered from their first call until the client closes their
  * connection. They then become {@code INACTIVE} instead of being deregistered, because the client
  * may reconnect.
+ *
+ * <p>Several clients restart the server while the agent keeps running, so an agent is registered
+ * with the client's process rather than the server's.
  */
 final class ClientAgents {
 

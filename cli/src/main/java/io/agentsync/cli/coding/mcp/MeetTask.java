@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 
 /**
  * An agent's wait, represented as a task of the {@value #EXTENSION} extension. The task ID contains
- * everything that a server needs to know, so the task survives a server restart.
+ * everything that a server needs to know, so the task survives a server restart. It is not secret,
+ * because only the client can reach its own server.
  *
  * @param waitSeconds the maximum wait, or 0 to wait until the generation ends
  */

@@ -9,6 +9,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  * writes them all. This delays nobody, because the generation cannot complete without the last
  * agent.
  *
+ * <p>This applies to blocking calls that have just met with nobody missing. If the last agent is
+ * not back within 5 milliseconds, the listening thread appends the queued records.
+ *
  * <p>This class is thread-safe. Times are {@link io.agentsync.internal.session.context.Ticker}
  * values.
  */

@@ -38,6 +38,9 @@ import org.slf4j.LoggerFactory;
  * durability {@code PROCESS}, there is no fsync, so an outcome survives only the crash of a
  * process.
  *
+ * <p>The thread that ends a generation notifies the other processes itself (W-1), because handing
+ * that to another thread would cost an extra wake-up.
+ *
  * <p>A process that reads {@code ended} knows that the end is already durable, and skips the fsync.
  */
 final class OutcomePublisher {
