@@ -16,19 +16,41 @@ public enum CauseKind {
   DEADLOCK,
   /** A missing agent's process has died. */
   DIED,
-  /** An agent has reported an error, or has arrived with {@link ArrivalStatus#FAILED}. */
+  /**
+   * An agent has reported an error, or has arrived with {@link ArrivalStatus#FAILED}.
+   *
+   * <p>A gather with a grace period for retries is waiting for the worker to start again. That is
+   * not an alarm, and needs no action if a launcher retries the worker.
+   */
   FAILED,
-  /** An agent died after arriving. Its arrival still counts, but it will not receive the result. */
+  /**
+   * An agent died after arriving. Its arrival still counts, but it will not receive the result.
+   *
+   * <p>In a gather, a lead has died. No result is lost, so restart the lead.
+   */
   DIED_WAITING,
   /** A missing agent has been deregistered. */
   LEFT,
-  /** A missing agent has never been seen in the store. */
+  /**
+   * A missing agent has never been seen in the store.
+   *
+   * <p>In a gather, the worker has not started on this gather. It may be queued, so this is a
+   * warning only once the gather stands still.
+   */
   NEVER_STARTED,
   /**
    * A missing agent has never been seen, but one with a similar name has, which suggests a typo.
+   *
+   * <p>In a gather, a worker with a similar name has started or delivered instead. Have it deliver
+   * under the name that the lead asked for.
    */
   MISSPELT_AGENT,
-  /** Members of one team are waiting at two sync points with similar IDs, which suggests a typo. */
+  /**
+   * Members of one team are waiting at two sync points with similar IDs, which suggests a typo.
+   *
+   * <p>In a gather, the worker has used a similar ID, which has no lead. Fix the typo and deliver
+   * again.
+   */
   MISSPELT_SYNC_POINT,
   /** An agent's arrival was rejected because it specified a different team or quorum. */
   DIFFERENT_SETS,
@@ -45,7 +67,16 @@ public enum CauseKind {
    * deadlocked, a step is overdue, or it has made no progress for unusually long.
    */
   SILENT,
-  /** A missing agent is running and has not arrived yet. */
+  /**
+   * A missing agent is running and has not arrived yet.
+   *
+   * <p>In a fan-out, the worker may be queued for a thread, in which case the cause says so. If no
+   * worker has been running for 30 seconds, check the executor.
+   *
+   * <p>If a lead gave only a number of workers, this kind, {@link #DEADLINE_NEAR} and {@link
+   * #DEADLINE_PASSED} name no agent. The cause says how many workers have neither started nor
+   * delivered, so check that enough were started.
+   */
   BUSY,
   /**
    * The generation was aborted, for example by an operator or because its quorum became
@@ -54,7 +85,14 @@ public enum CauseKind {
   ABORTED,
   /** Some records of the sync point cannot be read. */
   DAMAGED,
-  /** A missing agent is waiting at a sync point with the same ID, but not in the same run. */
+  /**
+   * A missing agent is waiting at a sync point with the same ID, but not in the same run.
+   *
+   * <p>In a gather, the worker has used the same ID in another run, where there is no lead. A
+   * delivery there remains evidence until it is collected. If the lead is in a job, the worker has
+   * used no job, or a run with the job's name. Give every agent the same job or run, and deliver
+   * again.
+   */
   OTHER_RUN,
   /**
    * A call replayed an outcome from earlier in the same run. Unless the agent was restarted, the
@@ -70,6 +108,11 @@ public enum CauseKind {
   STOPPED,
   /** Several processes have arrived under the same agent name. */
   DUPLICATE_AGENT,
-  /** An agent is waiting for a different spelling of its own name. */
+  /**
+   * An agent is waiting for a different spelling of its own name.
+   *
+   * <p>In a gather, a lead is one of its own workers, and has not delivered. Deliver before
+   * gathering.
+   */
   WAITS_FOR_ITSELF
 }

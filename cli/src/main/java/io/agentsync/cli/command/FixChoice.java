@@ -6,7 +6,15 @@ import io.agentsync.model.text.WaitKind;
 import java.util.List;
 import java.util.Optional;
 
-/** Chooses the cause that {@code diagnose --fix} repairs. */
+/**
+ * Chooses the cause that {@code diagnose --fix} repairs.
+ *
+ * <p>The option does nothing if no cause needs attention, or if the missing agent may only need a
+ * response from a person. It does not drop a running agent for being slow or stuck, and it extends
+ * a deadline that is near only if the agent is making progress. It never aborts a generation to
+ * change its team, and it gives up a worker's result only if no cause has another repair. In a
+ * deadlock, it can only guess: it chooses the most frequently used sync point, and a gather last.
+ */
 final class FixChoice {
 
   private FixChoice() {}

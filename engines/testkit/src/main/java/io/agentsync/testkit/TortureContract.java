@@ -31,7 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>The test runs for 12 seconds by default. To change that, set the system property {@code
  * agentsync.torture} to an ISO 8601 duration such as {@code PT20M}, or to {@code full} for 10
  * minutes. A failure reports its seed. Set {@code agentsync.seed} to that value to repeat the same
- * disturbances.
+ * disturbances. Setting {@code agentsync.torture} to {@code short} explicitly also reduces the
+ * counts and sizes in a few other tests.
  */
 public interface TortureContract {
 

@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>An agent's evidence is written about 8 seconds after it hangs at the latest: up to one round
  * to notice, {@link AgentWatch#STALL_NANOS}, and the rest of the pause between two dumps. That is
- * in time for a wait of 10 seconds.
+ * in time for a wait of 10 seconds, unless the machine is overloaded. An unchanged sample is not
+ * written again, so the store does not grow while an agent hangs.
  */
 class ThreadSampler implements Runnable {
 

@@ -42,6 +42,8 @@ import org.slf4j.LoggerFactory;
  * that to another thread would cost an extra wake-up.
  *
  * <p>A process that reads {@code ended} knows that the end is already durable, and skips the fsync.
+ * With a server, no process waits for its own {@code ended} record to be written. If the connection
+ * breaks, the record may be late, but that delays only participants written in other languages.
  */
 final class OutcomePublisher {
 

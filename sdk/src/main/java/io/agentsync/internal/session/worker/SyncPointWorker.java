@@ -72,7 +72,12 @@ public final class SyncPointWorker {
   /** Keeps the listening thread from spinning when a poll is already overdue. */
   private static final long SHORTEST_PAUSE_NANOS = 1_000_000;
 
-  /** A read this recent is fresh enough to append an arrival without reading again first. */
+  /**
+   * A read this recent is fresh enough to append an arrival without reading again first. That is
+   * safe because the arrival's position in the journal determines what it means. In ZooKeeper, this
+   * and not waiting for the {@code ended} record reduce the cost from six requests per agent and
+   * round to four.
+   */
   private static final Duration JUST_NOW = Duration.ofMillis(10);
 
   /** What became of a journal that was to be closed. */
