@@ -102,8 +102,9 @@ public final class SyncJob implements AutoCloseable {
    *
    * <p><b>The outcome.</b> The job has failed if the block throws, its process is killed, or it
    * returns right after a failed wait. It is partial if the block catches a failed wait, gets a
-   * result from a later one, and returns. After an interrupt or a shutdown, it is abandoned until
-   * it is run again. See {@link #status}.
+   * result from a later one, and returns. For example, it may catch a {@code GatherFailedException}
+   * and try another model. After an interrupt or a shutdown, it is abandoned until it is run again.
+   * See {@link #status}.
    *
    * <p><b>Duplicates.</b> The block runs as the agent {@code resume:lead}. A second caller, in any
    * process, waits for the first and then replays the block, so both get the same outcome. If the

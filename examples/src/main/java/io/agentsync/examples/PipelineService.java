@@ -12,6 +12,9 @@ import java.util.Set;
  * A service that finds its team in the registry, and can be killed and restarted at any time. Its
  * role is the phase in which it works. It uses the store in {@code AGENT_SYNC_STORE}.
  *
+ * <p>Each member waits until its lookup finds exactly the team's size. The team therefore cannot
+ * grow, shrink or have a spare while it runs. To change it, restart every member.
+ *
  * <p>{@code PipelineService AGENT collect|process|publish TEAM_SIZE}
  */
 class PipelineService extends SynchronizedAgent {

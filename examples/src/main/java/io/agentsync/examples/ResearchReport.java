@@ -19,8 +19,9 @@ import java.util.concurrent.FutureTask;
  * job ID. It repeats only the work that is missing or whose input has changed.
  *
  * <p>The commands {@code plan}, {@code research} and {@code summarize} stand in for a model, and
- * have to be on the {@code PATH}. {@code PLAN_SECONDS}, {@code RESEARCH_SECONDS} and {@code
- * SUMMARY_SECONDS} set the timeouts, and {@code AGENT_SYNC_STORE} sets the store.
+ * have to be on the {@code PATH}. {@code scripts/example} takes them from {@code examples/model},
+ * unless you have commands of the same names. {@code PLAN_SECONDS}, {@code RESEARCH_SECONDS} and
+ * {@code SUMMARY_SECONDS} set the timeouts, and {@code AGENT_SYNC_STORE} sets the store.
  *
  * <p>{@code ResearchReport JOB QUESTION}
  */
