@@ -9,6 +9,7 @@ import io.agentsync.cli.invocation.SuggestedCommand;
 import io.agentsync.cli.invocation.TypedArguments;
 import io.agentsync.cli.live.SignalHandlers;
 import io.agentsync.cli.render.agent.DroppedDetails;
+import io.agentsync.cli.runner.CommandFile.Verdict;
 import io.agentsync.internal.machine.InheritedDescriptors;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
@@ -249,13 +250,13 @@ public final class CommandRun {
     return stop;
   }
 
-  private int verdictOn(int exitCode, Moment exit) {
+  private Verdict verdictOn(int exitCode, Moment exit) {
     // A script that ends with a pipe into head has not been signaled.
     int code = ExitCodes.signalName(exitCode).equals(Optional.of("SIGPIPE")) ? 1 : exitCode;
     if (StopSignal.isRequest(code) || signal.explains(code, exit)) {
-      return LeftoverSyncs.TERMINATED;
+      return Verdict.TERMINATED;
     }
-    return ExitCodes.isSignal(code) ? LeftoverSyncs.KILLED : LeftoverSyncs.CONTINUE;
+    return ExitCodes.isSignal(code) ? Verdict.KILLED : Verdict.CONTINUE;
   }
 
   /** Reads the rest of the output, after stopping the writers that a signal has left behind. */

@@ -1,15 +1,8 @@
 package io.agentsync.cli.runner;
 
-import static io.agentsync.cli.runner.LeftoverSyncs.AGENT;
-import static io.agentsync.cli.runner.LeftoverSyncs.COMMAND;
-import static io.agentsync.cli.runner.LeftoverSyncs.EXEC;
-import static io.agentsync.cli.runner.LeftoverSyncs.STORES;
-import static io.agentsync.cli.runner.LeftoverSyncs.SURVIVORS;
-import static io.agentsync.cli.runner.LeftoverSyncs.VERDICT;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.runner.CommandFile.Verdict;
 import io.agentsync.internal.machine.Machine;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.model.AgentInfo;
@@ -23,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The side of a {@code sync} in the protocol of {@link LeftoverSyncs}. */
@@ -37,7 +31,7 @@ public final class CommandWatch {
   private final AgentSynchronizer synchronizer;
   private final String agent;
   private final RandomAccessFile file;
-  private String[] fields = {};
+  private CommandFile content;
   private boolean watching;
 
   private CommandWatch(Invocation call, AgentSynchronizer synchronizer, String agent, File path)
@@ -46,6 +40,7 @@ public final class CommandWatch {
     this.synchronizer = synchronizer;
     this.agent = agent;
     this.file = new RandomAccessFile(path, "r");
+    this.content = read(file);
   }
 
   /**
@@ -71,13 +66,12 @@ public final class CommandWatch {
 
   /** Returns whether the command runs the agent of this process. */
   private boolean begin(File path) throws IOException, InterruptedException {
-    read();
-    if (!has(AGENT) || !fields[AGENT].equals(LeftoverSyncs.agentOf(call, agent)) || !isOwnStore()) {
+    if (!content.agent().equals(Optional.of(LeftoverSyncs.agentOf(call, agent))) || !isOwnStore()) {
       file.close();
       return false;
     }
-    if (ProcessTable.isGone(fields[COMMAND])) {
-      await(VERDICT);
+    if (ProcessTable.isGone(content.command())) {
+      await(CommandFile::hasEnded);
     }
     if (hasStartedAfterCommand(path)) {
       file.close();
@@ -94,20 +88,20 @@ public final class CommandWatch {
   }
 
   private boolean isOwnStore() throws IOException, InterruptedException {
-    if (!await(STORES)) {
+    if (!await(CommandFile::hasStores)) {
       return false;
     }
-    List<String> stores = fields[STORES].lines().toList();
+    List<String> stores = content.stores().orElseThrow();
     return stores.contains(synchronizer.location())
         || !Collections.disjoint(stores, LeftoverSyncs.identities(synchronizer));
   }
 
   /** What has outlived a command, such as a terminal multiplexer, may call sync at any time. */
   private boolean hasStartedAfterCommand(File path) {
-    if (has(VERDICT)) {
-      return fields[SURVIVORS].lines().noneMatch(ProcessTable.identity().orElse("")::equals);
+    if (content.hasEnded()) {
+      return !content.end().orElseThrow().survivors().contains(ProcessTable.identity().orElse(""));
     }
-    if (!ProcessTable.isGone(fields[COMMAND]) || isOrphan(path)) {
+    if (!ProcessTable.isGone(content.command()) || isOrphan(path)) {
       return false;
     }
     // Nobody has noted when the command died. If the agent is back, this may be its new sync.
@@ -139,25 +133,23 @@ public final class CommandWatch {
   /** Ends this process if the command's end calls for it. Returns whether to keep watching. */
   private boolean obey() throws IOException {
     // An exec ends after it has given its verdict, so the file has to be read last.
-    boolean areGone = ProcessTable.isGone(fields[EXEC]) && ProcessTable.isGone(fields[COMMAND]);
-    read();
-    if (hasVerdict(LeftoverSyncs.TERMINATED)) {
+    boolean areGone = ProcessTable.isGone(content.exec()) && ProcessTable.isGone(content.command());
+    content = read(file);
+    if (content.hasVerdict(Verdict.TERMINATED)) {
       explainEnd("was stopped");
-      System.exit(LeftoverSyncs.TERMINATED);
-    } else if (has(VERDICT) ? hasVerdict(LeftoverSyncs.KILLED) : areGone && !isHeldByAncestor()) {
+      System.exit(Verdict.TERMINATED.exitCode());
+    } else if (content.hasEnded()
+        ? content.hasVerdict(Verdict.KILLED)
+        : areGone && !isHeldByAncestor()) {
       explainEnd("has died");
-      Runtime.getRuntime().halt(LeftoverSyncs.KILLED);
+      Runtime.getRuntime().halt(Verdict.KILLED.exitCode());
     }
-    return !has(VERDICT) && !areGone;
-  }
-
-  private boolean hasVerdict(int verdict) {
-    return has(VERDICT) && fields[VERDICT].equals(Integer.toString(verdict));
+    return !content.hasEnded() && !areGone;
   }
 
   /** A sync that is waiting gets a signal along with a verdict, and then needs no explanation. */
   private void explainEnd(String how) {
-    if (!watching || !has(VERDICT)) {
+    if (!watching || !content.hasEnded()) {
       call.messages()
           .printError("the command of %s %s, so its sync ends too".formatted(agent, how));
     }
@@ -177,28 +169,24 @@ public final class CommandWatch {
         .anyMatch(it -> holder.equals("pid " + it.pid() + " on " + Machine.hostName()));
   }
 
-  /** Waits for a field that exec is about to write, and returns whether the file has it. */
-  private boolean await(int field) throws IOException, InterruptedException {
+  /** Waits for a part that exec is about to write, and returns whether the file has it. */
+  private boolean await(Predicate<CommandFile> isWritten) throws IOException, InterruptedException {
     long began = System.nanoTime();
     boolean isComing = true;
-    while (!has(field)
+    while (!isWritten.test(content)
         && isComing
         && System.nanoTime() - began < LeftoverSyncs.MAX_WAIT.toNanos()) {
       Thread.sleep(LeftoverSyncs.POLL_MILLIS);
-      isComing = !ProcessTable.isGone(fields[EXEC]);
-      read();
+      isComing = !ProcessTable.isGone(content.exec());
+      content = read(file);
     }
-    return has(field);
+    return isWritten.test(content);
   }
 
-  private boolean has(int field) {
-    return fields.length > field + 1;
-  }
-
-  private void read() throws IOException {
+  private static CommandFile read(RandomAccessFile file) throws IOException {
     byte[] bytes = new byte[(int) file.length()];
     file.seek(0);
     file.readFully(bytes);
-    fields = new String(bytes, UTF_8).split("\0", -1);
+    return CommandFile.parse(bytes);
   }
 }

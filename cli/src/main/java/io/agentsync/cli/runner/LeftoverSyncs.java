@@ -1,11 +1,12 @@
 package io.agentsync.cli.runner;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.runner.CommandFile.End;
+import io.agentsync.cli.runner.CommandFile.Verdict;
 import io.agentsync.internal.machine.Machine;
 import io.agentsync.internal.machine.ProcessProbe;
 import io.agentsync.internal.machine.ProcessTable;
@@ -13,6 +14,7 @@ import io.agentsync.internal.machine.ProcessUsage;
 import io.agentsync.model.AgentSyncException;
 import java.io.File;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.DirectoryIteratorException;
@@ -27,18 +29,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Ends an agent's own calls of {@code sync} once a signal has ended the command that started them.
  * Their arrivals would otherwise look alive to the next start of the team (SP-26).
  *
- * <p>{@code exec} describes its command in a temporary file, whose path the command inherits. A
- * {@code sync} that finds its own store, job and agent there locks one byte of the file, and then
- * follows the file as a {@link CommandWatch}. When the command ends, {@code exec} appends its
- * surviving processes and its verdict, and then signals the holders of locks and waits for them. In
- * that order, a {@code sync} that {@code exec} misses finds the verdict before it arrives.
+ * <p>{@code exec} describes its command in a temporary {@link CommandFile}, whose path the command
+ * inherits. A {@code sync} that finds its own store, job and agent there locks one byte of the
+ * file, and then follows the file as a {@link CommandWatch}. When the command ends, {@code exec}
+ * appends its surviving processes and its verdict, and then signals the holders of locks and waits
+ * for them. In that order, a {@code sync} that {@code exec} misses finds the verdict before it
+ * arrives.
  *
  * <p>The store cannot replace the file: it does not tell every stop from an exit, and a restart
  * replaces the registration while an old {@code sync} may still be starting.
@@ -47,19 +49,6 @@ final class LeftoverSyncs implements AutoCloseable {
 
   /** The time follows, so that the variables of nested commands sort from the outside in. */
   static final String VARIABLE = "AGENT_SYNC_WATCH_";
-
-  // The fields of the file, each of which ends with a null character.
-  static final int EXEC = 0;
-  static final int AGENT = 1;
-  static final int COMMAND = 2;
-  static final int STORES = 3;
-  static final int SURVIVORS = 4;
-  static final int VERDICT = 5;
-
-  // A verdict is the exit code for the sync. Only SIGTERM withdraws its arrival.
-  static final int CONTINUE = 0;
-  static final int KILLED = 137;
-  static final int TERMINATED = 143;
 
   /** How long either side waits for the other, which may be suspended. */
   static final Duration MAX_WAIT = Duration.ofSeconds(5);
@@ -101,7 +90,7 @@ final class LeftoverSyncs implements AutoCloseable {
         // The command may switch to another user.
         Files.setPosixFilePermissions(file.toPath(), PosixFilePermissions.fromString("rw-r--r--"));
         String exec = isWorker ? "" : ProcessTable.identity().orElse("");
-        if (append(exec, agentOf(call, agent))) {
+        if (append(CommandFile.beforeStart(exec, agentOf(call, agent)))) {
           environment.put(variable, file.getAbsolutePath());
           return;
         }
@@ -119,8 +108,8 @@ final class LeftoverSyncs implements AutoCloseable {
   /** Adds the command and the store. A directory has no identity until the start has created it. */
   void started(Process command, AgentSynchronizer synchronizer) {
     mayBeNeeded = true;
-    append(ProcessTable.identity(command.pid()).orElse(""));
-    append(synchronizer.location() + "\n" + String.join("\n", identities(synchronizer)));
+    String process = ProcessTable.identity(command.pid()).orElse("");
+    append(CommandFile.afterStart(process, synchronizer.location(), identities(synchronizer)));
   }
 
   static Set<String> identities(AgentSynchronizer synchronizer) {
@@ -140,18 +129,16 @@ final class LeftoverSyncs implements AutoCloseable {
   }
 
   /** Gives the verdict, and waits until the calls that it ends are gone. */
-  void end(int verdict) throws InterruptedException {
-    List<ProcessUsage> survivors = verdict == CONTINUE ? List.of() : inheritors();
-    append(
-        survivors.stream()
-            .flatMap(it -> ProcessTable.identity(it.pid()).stream())
-            .collect(Collectors.joining("\n")),
-        Integer.toString(verdict));
-    mayBeNeeded = verdict != CONTINUE;
-    if (verdict == TERMINATED) {
+  void end(Verdict verdict) throws InterruptedException {
+    List<ProcessUsage> running = verdict == Verdict.CONTINUE ? List.of() : inheritors();
+    List<String> survivors =
+        running.stream().flatMap(it -> ProcessTable.identity(it.pid()).stream()).toList();
+    append(CommandFile.afterEnd(new End(survivors, verdict)));
+    mayBeNeeded = verdict != Verdict.CONTINUE;
+    if (verdict == Verdict.TERMINATED) {
       signal(ProcessHandle::destroy);
     }
-    if (verdict != CONTINUE) {
+    if (verdict != Verdict.CONTINUE) {
       signal(ProcessHandle::destroyForcibly);
     }
   }
@@ -192,9 +179,9 @@ final class LeftoverSyncs implements AutoCloseable {
     return probe.inheritors(Set.of(variable + "=" + file.getAbsolutePath()), since);
   }
 
-  private boolean append(String... fields) {
+  private boolean append(ByteBuffer part) {
     try {
-      return channel != null && channel.write(UTF_8.encode(String.join("\0", fields) + "\0")) > 0;
+      return channel != null && channel.write(part) > 0;
     } catch (IOException e) {
       return false;
     }
