@@ -20,6 +20,7 @@ import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.syncpoint.MissedOperation;
 import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore.Holder;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.model.Arguments;
@@ -195,6 +196,11 @@ public final class LocalAgents {
         .flatMap(it -> it.process().or(() -> it.session().flatMap(this::localProcessOf)))
         .filter(it -> ProcessTable.life(it) == ProcessLife.RUNNING)
         .map(AgentProcess::label);
+  }
+
+  /** Returns the ID of the process that holds an agent, if its host has this machine's name. */
+  public Optional<Long> localHolderPid(String agent) {
+    return agents.holder(agent).filter(it -> it.host().equals(Machine.hostName())).map(Holder::pid);
   }
 
   /** A session has no start time of its process, so only its life rules out a reused ID. */

@@ -5,7 +5,7 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.runner.CommandFile.Verdict;
 import io.agentsync.internal.machine.Machine;
 import io.agentsync.internal.machine.ProcessTable;
-import io.agentsync.model.AgentInfo;
+import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Liveness;
 import java.io.File;
 import java.io.IOException;
@@ -157,16 +157,19 @@ public final class CommandWatch {
 
   /** A daemon that the command has started may have registered the agent itself. */
   private boolean isHeldByAncestor() {
-    String holder =
-        CommandRegistration.read(synchronizer.registry(), agent)
-            .flatMap(AgentInfo::process)
-            .orElse("");
+    Optional<Long> holder;
+    try {
+      holder = synchronizer.admin().localAgents().localHolderPid(agent);
+    } catch (AgentSyncException e) {
+      // Without the store, nothing shows that the agent has outlived its command.
+      return false;
+    }
     return Stream.iterate(
             ProcessHandle.current().parent(),
             Optional::isPresent,
             it -> it.flatMap(ProcessHandle::parent))
         .flatMap(Optional::stream)
-        .anyMatch(it -> holder.equals("pid " + it.pid() + " on " + Machine.hostName()));
+        .anyMatch(it -> holder.equals(Optional.of(it.pid())));
   }
 
   /** Waits for a part that exec is about to write, and returns whether the file has it. */

@@ -8,6 +8,7 @@ import io.agentsync.internal.thread.Threads;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.Holder;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
@@ -79,6 +80,14 @@ public final class AgentReader {
    */
   public Optional<AgentInfo> info(String agent) {
     return registration(agent).flatMap(held -> info(agent, held, new SignsOfLifeReader(store)));
+  }
+
+  /** Returns the process that holds an agent, unless the agent no longer counts as registered. */
+  public Optional<Holder> holder(String agent) {
+    SignsOfLifeReader signs = new SignsOfLifeReader(store);
+    return registration(agent)
+        .filter(held -> info(agent, held, signs).isPresent())
+        .flatMap(signs::holder);
   }
 
   /** Returns the registration of an agent, unless it is dead or is working in another run. */

@@ -10,6 +10,7 @@ import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.internal.registry.SignsOfLife.SessionLife;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.Holder;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.journal.SessionState;
@@ -223,6 +224,14 @@ public final class SignsOfLifeReader {
     return info(session)
         .flatMap(SessionInfo::holder)
         .map(holder -> "pid " + holder.pid() + " on " + holder.host());
+  }
+
+  /** Returns the process of an agent's session, or its own process if it has no session. */
+  Optional<Holder> holder(Registration agent) {
+    if (agent.session().isPresent()) {
+      return info(agent.session().get()).flatMap(SessionInfo::holder);
+    }
+    return agent.process().map(it -> new Holder(it.pid(), it.host()));
   }
 
   /** Returns a session unless it has left no trace, and includes it in {@link #areUnchanged}. */
