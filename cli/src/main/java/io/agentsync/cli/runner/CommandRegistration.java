@@ -16,7 +16,7 @@ import java.util.function.IntFunction;
 public final class CommandRegistration {
 
   /** The same as for a session's agents, which are late after three such intervals. */
-  private static final long HEARTBEAT_SECONDS = 10;
+  static final long HEARTBEAT_SECONDS = 10;
 
   private final AgentSynchronizer synchronizer;
   private final SynchronizedAgentRegistry registry;

@@ -24,8 +24,11 @@ public final class CommandWatch {
 
   private static final long WATCH_MILLIS = 200;
 
-  /** A running {@code exec} touches its file with each heartbeat, and so more often than this. */
-  private static final long TOUCH_MILLIS = 15_000;
+  /**
+   * A running {@code exec} touches its file with each heartbeat, and this allows for a late one. It
+   * also has to cover the heartbeats of an {@code exec} of an earlier release.
+   */
+  private static final long TOUCH_MILLIS = (CommandRegistration.HEARTBEAT_SECONDS + 5) * 1000;
 
   private final Invocation call;
   private final AgentSynchronizer synchronizer;
