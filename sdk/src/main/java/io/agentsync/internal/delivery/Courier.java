@@ -52,8 +52,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes one worker's start and result to a gather, for both {@code Gathers} and {@code sync-diag}.
- * It retries a delivery while the store is failing (SP-12), and passes on what the worker should
- * know besides its receipt (G-12).
+ * It passes on what the worker should know besides its receipt (G-12).
+ *
+ * <p>This class chooses which steps are retried while the store is failing (SP-12), sets the time
+ * limit, and reports a delay to the worker. {@link DeliveryRetries} runs the retries.
  *
  * <p>One thread at a time may use this class, but any thread may call {@link #stop}.
  */

@@ -13,7 +13,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Retries the steps of one delivery through an outage or a full disk (SP-12). */
+/**
+ * The retry loop of one {@link Courier}, which repeats a step through an outage or a full disk
+ * (SP-12). The courier supplies the steps and the time limit. This class decides which errors are
+ * worth a retry, how long to pause, and when to give up.
+ *
+ * <p>All steps share the limit, which counts from the first failure. After that, the retries
+ * continue until the target's deadline, if it has one.
+ */
 final class DeliveryRetries {
 
   /** Short, so that the result arrives before a lead gives up on a worker that was cut off. */
