@@ -84,10 +84,12 @@ public final class AgentReader {
 
   /** Returns the process that holds an agent, unless the agent no longer counts as registered. */
   public Optional<Holder> holder(String agent) {
-    SignsOfLifeReader signs = new SignsOfLifeReader(store);
-    return registration(agent)
-        .filter(held -> info(agent, held, signs).isPresent())
-        .flatMap(signs::holder);
+    if (info(agent).isEmpty()) {
+      return Optional.empty();
+    }
+    // Read again, because another process may have taken over the name in the meantime.
+    StoreView now = store.fresh();
+    return registration(now, agent).flatMap(new SignsOfLifeReader(now)::holder);
   }
 
   /** Returns the registration of an agent, unless it is dead or is working in another run. */

@@ -226,7 +226,7 @@ public final class SignsOfLifeReader {
         .map(holder -> "pid " + holder.pid() + " on " + holder.host());
   }
 
-  /** Returns the process of an agent's session, or its own process if it has no session. */
+  /** Returns the process that {@link #of} names: the session's, or else the agent's own. */
   Optional<Holder> holder(Registration agent) {
     if (agent.session().isPresent()) {
       return info(agent.session().get()).flatMap(SessionInfo::holder);
