@@ -25,8 +25,8 @@ public final class CommandWatch {
   private static final long WATCH_MILLIS = 200;
 
   /**
-   * A running {@code exec} touches its file with each heartbeat, and this allows for a late one. It
-   * also has to cover the heartbeats of an {@code exec} of an earlier release.
+   * A running {@code exec} touches its file with each heartbeat. The margin allows for a late
+   * heartbeat, and the sum must also exceed the heartbeat interval of every earlier release.
    */
   private static final long TOUCH_MILLIS = (CommandRegistration.HEARTBEAT_SECONDS + 5) * 1000;
 

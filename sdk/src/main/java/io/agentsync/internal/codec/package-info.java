@@ -4,11 +4,10 @@
  *
  * <p>Start with {@link io.agentsync.internal.codec.SyncRecordCodec} and {@link
  * io.agentsync.internal.codec.AgentRecordCodec}. Most records are simple enough for this package's
- * own reader and writer, which are faster than loading and running Jackson. Everything else goes
- * through Jackson, which no other package in the library uses.
+ * own reader and writer. If Jackson handled them, it would take a quarter of a round's CPU time.
  *
- * <p>Jackson would account for a quarter of the CPU time of a round. The remaining records use its
- * streaming parser, because building a tree costs several times as much.
+ * <p>Everything else goes through Jackson, which no other package in the library uses. Records use
+ * its streaming parser, because building a tree costs several times as much.
  */
 @NullMarked
 package io.agentsync.internal.codec;

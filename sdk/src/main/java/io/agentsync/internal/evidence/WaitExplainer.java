@@ -37,8 +37,8 @@ import org.slf4j.LoggerFactory;
  * Schedules the searches for the causes of this process's waits. They run on its own thread, so
  * that no worker is delayed by reading other journals. {@code WaitCauses} decides when to ask.
  *
- * <p>The requests that are due share one {@link CauseSearch}. In a remote store, {@link
- * ExplainerPace} limits the number of requests.
+ * <p>Its {@link CauseSearch} answers the requests that are due together, in one scan. In a remote
+ * store, {@link ExplainerPace} limits the number of requests.
  */
 public final class WaitExplainer {
 

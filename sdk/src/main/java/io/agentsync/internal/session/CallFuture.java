@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>A thread that only asks for a settled outcome never runs a stage, because it may be an event
- * loop or have a timeout to keep. If there are none, it completes the future itself. Otherwise it
- * gives the pool a moment, so that {@code allOf}, {@code state} and new stages agree with its
- * answer. If the pool is busy, it gets the outcome anyway.
+ * loop or have a timeout to keep. If the future has no stages, that thread completes the future
+ * itself. Otherwise it gives the pool a moment, so that {@code allOf}, {@code state} and new stages
+ * agree with its answer. If the pool is busy, it gets the outcome anyway.
  *
  * <p>A timed {@code get} also gives the earlier stages a second to finish, because a program may
  * exit right after it, and the pool's threads are daemons.

@@ -147,7 +147,7 @@ public final class Gather extends Generation {
     return results;
   }
 
-  /** Returns a view of this attempt for reports. */
+  /** Returns a read-only view of this attempt. */
   public GatherQueries queries() {
     return new GatherQueries(this);
   }

@@ -17,8 +17,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Answers the questions that reports, the diagnosis and the cleanup ask about one attempt of a
- * gather. It only reads the attempt's current state, and no record's effect depends on it.
+ * Answers questions about one attempt of a gather, for reports and the diagnosis, and for
+ * operations such as a cleanup or a rerun. It only reads the attempt's current state, and no
+ * record's effect depends on it.
  */
 public final class GatherQueries {
 
