@@ -248,11 +248,7 @@ class ScarceTest {
       points.completed("p");
     }
     Said said =
-        java(
-            language,
-            "ulimit -n 256; exec \"$@\" </dev/null",
-            "io.agentsync.cli.StarvedTool",
-            store);
+        java(language, FEW_DESCRIPTORS + " </dev/null", "io.agentsync.cli.StarvedTool", store);
     assertThat(said.code()).as(said.out()).isZero();
     List<String> lines = said.out().lines().toList();
     String found = lines.get(0);
@@ -268,11 +264,7 @@ class ScarceTest {
   @MethodSource("languages")
   void aLackOfDescriptorsIsRetried_unlikeAWrongPath(Language language) throws Exception {
     Said said =
-        java(
-            language,
-            "ulimit -n 256; exec \"$@\"",
-            StarvedWriter.class.getName(),
-            directory.resolve("store"));
+        java(language, FEW_DESCRIPTORS, StarvedWriter.class.getName(), directory.resolve("store"));
 
     assertThat(said.out().lines()).containsExactly("true", "false", "true", "false");
   }
@@ -350,6 +342,9 @@ class ScarceTest {
   }
 
   private static final String MAIN = "io.agentsync.cli.Main";
+
+  /** A compiler thread may open a cgroup's file, and free its descriptor later. */
+  private static final String FEW_DESCRIPTORS = "ulimit -n 256; exec \"$1\" -Xint \"${@:2}\"";
 
   private record Said(int code, String out) {}
 

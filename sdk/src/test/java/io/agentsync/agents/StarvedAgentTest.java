@@ -29,6 +29,8 @@ class StarvedAgentTest {
             "sh",
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:-MaxFDLimit",
+            // A compiler thread may open a cgroup's file, and free its descriptor later.
+            "-Xint",
             "-cp",
             System.getProperty("java.class.path"),
             StarvedAgent.class.getName(),

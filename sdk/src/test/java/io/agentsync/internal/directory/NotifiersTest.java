@@ -123,6 +123,8 @@ class NotifiersTest {
             "sh",
             java,
             "-XX:-MaxFDLimit",
+            // A compiler thread may open a cgroup's file, and free its descriptor later.
+            "-Xint",
             "-cp",
             System.getProperty("java.class.path"),
             StarvedNotifier.class.getName(),
