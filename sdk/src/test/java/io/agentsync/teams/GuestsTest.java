@@ -263,8 +263,10 @@ class GuestsTest {
     var oldBob = team.processes.outside();
     for (String phase : List.of("a", "b", "a", "b")) {
       // To the journal, a plain call looks like a member that is too old for guests.
-      var unused = oldBob.joinOrCreateSyncPoint(phase, "bob", Set.of("ann", "bob"));
+      Future<SyncResult> ofBob = oldBob.joinOrCreateSyncPoint(phase, "bob", Set.of("ann", "bob"));
       ann.advance().get();
+      // While this call is pending, bob's next call would share its wait instead of arriving.
+      ofBob.get();
     }
     for (String phase : List.of("a", "b")) {
       Future<SyncResult> wait = ann.advance();
