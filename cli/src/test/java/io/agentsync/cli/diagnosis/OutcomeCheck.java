@@ -154,7 +154,15 @@ final class OutcomeCheck {
       }
       // The withdrawal has raced with the end of the generation.
       lostTrack |= open.stream().anyMatch(it -> it.left.equals(now) && it.result != null);
+      // executeAll interrupts in real time, so the next step may arrive before the withdrawal is
+      // stored. That arrival then joins the old generation, and gets its deadline.
+      lostTrack |= loss == null && call.agent.isInGroup() && open.isEmpty() && isCalledAfter(now);
     }
+  }
+
+  private boolean isCalledAfter(Instant step) {
+    Instant next = step.plus(ProgramPlayer.STEP);
+    return ledger.callsAt(syncId).stream().anyMatch(it -> it.arrived.equals(next));
   }
 
   private boolean hasLostATeammate(Entry call) {

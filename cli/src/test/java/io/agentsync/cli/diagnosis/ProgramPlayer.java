@@ -72,7 +72,7 @@ final class ProgramPlayer implements AutoCloseable {
   /** Longer than an agent may take to start, and than a wait takes to lose one. */
   private static final Duration PAUSE = Duration.ofSeconds(40);
 
-  private static final Duration STEP = Duration.ofMillis(100);
+  static final Duration STEP = Duration.ofMillis(100);
 
   /** Long enough that every waiting process checks for a cause. */
   private static final Duration UNTIL_CHECK = Duration.ofSeconds(4);
