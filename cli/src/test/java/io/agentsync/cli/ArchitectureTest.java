@@ -63,6 +63,7 @@ class ArchitectureTest {
                 "invocation",
                 "help",
                 "digest",
+                "origin",
                 "runner",
                 "changes",
                 "coding.mcp.answer",

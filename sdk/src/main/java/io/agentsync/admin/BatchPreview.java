@@ -1,22 +1,26 @@
 package io.agentsync.admin;
 
+import io.agentsync.internal.command.CommandBatch;
 import io.agentsync.internal.command.CommandBatch.Input;
+import io.agentsync.internal.command.ResultReview;
 import io.agentsync.internal.follow.ResultValues;
+import io.agentsync.internal.job.StageGate;
 import io.agentsync.internal.naming.InputDigest;
 import io.agentsync.internal.naming.StoredNames;
 import io.agentsync.internal.naming.WorkerNames;
+import io.agentsync.internal.rerun.StoredOrigins;
 import io.agentsync.internal.rerun.StoredWorkers;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.ReopenOperation;
 import io.agentsync.internal.syncpoint.ReopenOperation.Effect;
 import io.agentsync.internal.syncpoint.ReopenOperation.Retry;
+import io.agentsync.model.report.StageCall;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -43,41 +47,44 @@ public record BatchPreview(List<Integer> toRun, int stored, Optional<Block> bloc
 
   /** Takes the decisions of a run (JOB-10) without writing them. */
   static BatchPreview of(
-      String id,
-      List<Input> inputs,
-      Optional<Integer> atLeast,
-      Gather newest,
-      StoredWorkers stored,
-      ResultValues values) {
+      CommandBatch.Plan plan, Gather newest, ResultValues values, ResultReview review) {
+    List<Input> inputs = plan.inputs();
+    StoredOrigins found =
+        StoredOrigins.ofInputs(
+            plan.id(),
+            newest,
+            inputs.stream().map(it -> named(plan.id(), it)).toList(),
+            review.call().map(StageCall::run));
+    ResultReview.Decision decision = StageGate.preview(found, review);
+    if (decision instanceof ResultReview.Stop stop) {
+      throw stop.refusal();
+    }
+    Set<Integer> repeated = ((ResultReview.Proceed) decision).repeated();
     Effect effect = ReopenOperation.of("", Retry.RESUMED, Optional.empty()).effectOn(newest);
     Set<String> lost =
         effect == Effect.ABORTED
             ? Set.of()
             : values.damaged(ResultValues.neededBy(newest)).keySet();
-    Set<String> results =
-        stored.results().keySet().stream()
-            .filter(it -> !lost.contains(it))
-            .collect(Collectors.toSet());
-    List<StoredNames.Worker> workers =
-        new StoredNames(id, stored.planned(), results, any -> true)
-            .workersFor(inputs.stream().map(it -> named(id, it)).toList(), true);
     List<Integer> toRun = new ArrayList<>();
-    for (int at = 0; at < workers.size(); at++) {
-      if (!results.contains(workers.get(at).name()) && workers.get(at).copies() == null) {
+    for (int at = 0; at < inputs.size(); at++) {
+      StoredOrigins.Result result = found.results().get(at);
+      if (result == null || repeated.contains(at) || lost.containsAll(result.names())) {
         toRun.add(at);
       }
     }
     int done = inputs.size() - toRun.size();
-    Set<String> names = workers.stream().map(StoredNames.Worker::name).collect(Collectors.toSet());
+    Set<String> names = Set.copyOf(found.workers());
     if (toRun.isEmpty()) {
       return new BatchPreview(toRun, done, Optional.empty());
     }
     if ((effect == Effect.ABORTED || effect == Effect.PARTIAL)
         && lost.isEmpty()
-        && newest.accepts(new GatherPlan(names, names.size(), atLeast, Duration.ofMinutes(1)))) {
+        && repeated.isEmpty()
+        && newest.accepts(
+            new GatherPlan(names, names.size(), plan.atLeast(), Duration.ofMinutes(1)))) {
       return new BatchPreview(List.of(), done, Optional.of(Block.ENDED_BY_OPERATOR));
     }
-    return stored.isFullWith(names)
+    return StoredWorkers.of(newest, values).isFullWith(names)
         ? new BatchPreview(List.of(), done, Optional.of(Block.FULL))
         : new BatchPreview(toRun, done, Optional.empty());
   }

@@ -1,10 +1,12 @@
 package io.agentsync.admin;
 
 import io.agentsync.internal.command.CommandBatch;
+import io.agentsync.internal.command.ResultReview;
 import io.agentsync.internal.diagnosis.text.GatherWarnings;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.inspect.jobs.JobCanceling;
+import io.agentsync.internal.job.StageGate;
 import io.agentsync.internal.lead.GatherLead;
 import io.agentsync.internal.lead.GatherOwner;
 import io.agentsync.internal.naming.InputDigest;
@@ -169,19 +171,24 @@ public final class JobAdmin {
    * @param input the texts that the step's result depends on
    * @param formerInput the texts by which earlier releases identified the same input
    * @param runBegan when the {@code resume} began under which the step runs, if there is one
+   * @throws RuntimeException the review's refusal, if it stops the step
    */
+  @SuppressWarnings("exports")
   public StepAgents prepareForLeadStep(
       String gatherId,
       List<String> input,
       List<String> formerInput,
       Duration timeout,
-      Optional<Instant> runBegan)
+      Optional<Instant> runBegan,
+      ResultReview review)
       throws InterruptedException {
-    StoredWorkers stored =
-        resuming.workers(Names.require("step ID", gatherId)).orElse(StoredWorkers.NONE);
+    Names.require("step ID", gatherId);
     StoredNames.Input only =
         new StoredNames.Input(
             InputDigest.ofTexts(input, formerInput), WorkerNames.label(gatherId, null));
+    StageGate gate = new StageGate(context, gatherId, review);
+    boolean finished = admit(gate, gate.passInputs(List.of(only), List.of()));
+    StoredWorkers stored = resuming.workers(gatherId).orElse(StoredWorkers.NONE);
     String worker =
         new StoredNames(gatherId, stored.planned(), stored.results().keySet(), any -> true)
             .workersFor(List.of(only), false)
@@ -196,10 +203,37 @@ public final class JobAdmin {
     return new StepAgents(
         WorkerNames.ofLead(gatherId),
         worker,
+        finished,
         stored.rerun(gatherId, workers, Set.of(), Set.of(), false),
         succeeded.orElse(false)
             ? Optional.of(GatherWarnings.ofRepeatedStep(gatherId))
             : Optional.empty());
+  }
+
+  /**
+   * Takes away the result of a worker of {@code exec}, unless it may be reused (JOB-16).
+   *
+   * @param command the words by which the worker's command line is recognized
+   * @return whether the worker has a result
+   * @throws RuntimeException the review's refusal, if it stops the worker
+   */
+  @SuppressWarnings("exports")
+  public boolean prepareForWorker(
+      String gatherId, String worker, String role, List<String> command, ResultReview review)
+      throws InterruptedException {
+    StageGate gate = new StageGate(context, gatherId, review);
+    return admit(gate, gate.passWorker(worker, role, command));
+  }
+
+  /** Returns whether a single command has a result, which the caller is then about to replay. */
+  private static boolean admit(StageGate gate, StageGate.Passage passage) {
+    if (passage.stop().isPresent()) {
+      throw passage.stop().get().refusal();
+    }
+    if (passage.finished()) {
+      gate.recordCall(passage.workers().get(0), false);
+    }
+    return passage.finished();
   }
 
   /** Leads a step. Its worker is never lost, because each lead is ready to take its place. */
@@ -227,11 +261,16 @@ public final class JobAdmin {
   /**
    * The lead and the only worker of a step.
    *
+   * @param finished whether the worker has a result that has passed its review
    * @param warning present if the same run has already had the step's result
    */
   @SuppressWarnings("exports")
   public record StepAgents(
-      String lead, String worker, Optional<StageRerun> rerun, Optional<String> warning) {}
+      String lead,
+      String worker,
+      boolean finished,
+      Optional<StageRerun> rerun,
+      Optional<String> warning) {}
 
   /**
    * Makes the next run repeat some workers of a stage, or all of them (JOB-13).
@@ -245,23 +284,18 @@ public final class JobAdmin {
     return new JobRedoing(reopening, stage, dryRun).redo(workers);
   }
 
-  /** Returns what the next run of a batch would do. Writes nothing, and needs no store. */
+  /**
+   * Returns what the next run of a batch would do. Writes nothing, and needs no store.
+   *
+   * @throws RuntimeException the review's refusal, if it would stop the batch
+   */
   @SuppressWarnings("exports")
-  public BatchPreview previewBatch(CommandBatch.Plan plan) {
+  public BatchPreview previewBatch(CommandBatch.Plan plan, ResultReview review) {
     ResultValues values = new ResultValues(context.store(), context.scope());
     return context
         .gathers()
         .reader()
-        .read(
-            context.gathers().journal(plan.id()),
-            it ->
-                BatchPreview.of(
-                    plan.id(),
-                    plan.inputs(),
-                    plan.atLeast(),
-                    it,
-                    StoredWorkers.of(it, values),
-                    values))
+        .read(context.gathers().journal(plan.id()), it -> BatchPreview.of(plan, it, values, review))
         .orElseGet(() -> BatchPreview.ofNewBatch(plan.inputs()));
   }
 

@@ -8,6 +8,7 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.invocation.SuggestedCommand;
+import io.agentsync.cli.origin.OnChange;
 import io.agentsync.cli.render.maintenance.ReopenSummary;
 import io.agentsync.cli.runner.CommandRun;
 import io.agentsync.cli.runner.ExecStderr;
@@ -74,6 +75,14 @@ final class ResumeCommand extends Subcommand<Integer> {
       description = "Leave the command's standard error alone, and store nothing of it.")
   boolean noKeepStderr;
 
+  @Option(
+      names = OnChange.OPTION,
+      paramLabel = OnChange.LABEL,
+      converter = OnChange.Converter.class,
+      description =
+          "Pass this option on to each `step`, `fanout` and `exec` that the command runs.")
+  Optional<OnChange> changed = Optional.empty();
+
   ResumeCommand(Invocation call) {
     super(call);
   }
@@ -95,6 +104,10 @@ final class ResumeCommand extends Subcommand<Integer> {
   /** A word without {@code --} is as likely to be the job's ID as a program. */
   private void checkCommand() {
     if (command.isEmpty()) {
+      if (changed.isPresent()) {
+        throw CommandException.usage(
+            "--changed needs a command to pass it on to; add -- COMMAND, or give it to step, fanout or exec instead");
+      }
       return;
     }
     if (!spec.root().commandLine().getParseResult().originalArgs().contains("--")) {
@@ -130,7 +143,7 @@ final class ResumeCommand extends Subcommand<Integer> {
           tell(summary.news(true));
         };
     try (ProgramRunner runner =
-            new ProgramRunner(call, synchronizer, command, keepsStderr, onPrepared);
+            new ProgramRunner(call, synchronizer, command, keepsStderr, changed, onPrepared);
         JobCommands job = synchronizer.admin().job().commands()) {
       try {
         job.resume(runner);

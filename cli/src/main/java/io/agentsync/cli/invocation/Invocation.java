@@ -31,6 +31,11 @@ public final class Invocation {
   /** The environment variable that gives a command its agent ID. */
   public static final String AGENT_VARIABLE = "AGENT_SYNC_AGENT";
 
+  /**
+   * Tells a command that only this tool, and not the user, has named the store in its environment.
+   */
+  private static final String DEFAULT_STORE = "SYNC_DIAG_DEFAULT_STORE";
+
   private final Console console;
   private final GlobalOptions options;
   private final AnswerWriter answers;
@@ -233,7 +238,22 @@ public final class Invocation {
     UserEnvironment.restore(environment);
     environment.put(AGENT_VARIABLE, agent);
     environment.put(StoreLocation.VARIABLE, withInheritedPassword(storeLocation().absolute()));
+    if (usesOwnDefaultStore()) {
+      environment.put(DEFAULT_STORE, storeLocation().absolute());
+    } else {
+      environment.remove(DEFAULT_STORE);
+    }
     ScopeOption.export(scope(), environment);
+  }
+
+  /** Returns whether the store is the one that all of a user's projects get if they name none. */
+  public boolean usesOwnDefaultStore() {
+    StoreLocation store = storeLocation();
+    return store.given()
+        ? !hasStoreOption() && variable(DEFAULT_STORE).equals(Optional.of(store.location()))
+        : !StoreLocation.ofRepository(directory())
+            .map(Location::of)
+            .equals(Optional.of(store.location()));
   }
 
   /** Returns the user's directory for files that the tool can create again. */

@@ -103,7 +103,12 @@ public final class TypedArguments {
 
   /** Returns the word that names a command's program, which follows any assignments. */
   public static Optional<String> program(List<String> command) {
-    return command.stream().skip(assignments(command).size()).findFirst();
+    return command.stream().skip(positionOfProgram(command)).findFirst();
+  }
+
+  /** Returns the position of that word, or the number of words if all are assignments. */
+  public static int positionOfProgram(List<String> command) {
+    return assignments(command).size();
   }
 
   /** env reads any word with "=" as an assignment and "-" as an option, so it cannot run those. */
@@ -118,7 +123,9 @@ public final class TypedArguments {
     return command.stream()
         .takeWhile(
             word ->
-                word.matches("(?s)[A-Za-z_]\\w*=.*") && !new File(word.split("/", -1)[0]).exists())
+                word.contains("=")
+                    && word.matches("(?s)[A-Za-z_]\\w*=.*")
+                    && !new File(word.split("/", -1)[0]).exists())
         .toList();
   }
 

@@ -8,6 +8,7 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.SuggestedCommand;
 import io.agentsync.cli.invocation.TypedArguments;
 import io.agentsync.cli.live.SignalHandlers;
+import io.agentsync.cli.origin.StageOrigins;
 import io.agentsync.cli.render.agent.DroppedDetails;
 import io.agentsync.cli.runner.CommandFile.Verdict;
 import io.agentsync.internal.machine.InheritedDescriptors;
@@ -46,6 +47,7 @@ public final class CommandRun {
    * @param command the words by which a later run recognizes the same command; empty for a step,
    *     whose worker is named after them
    * @param gatherId the gather that receives the result
+   * @param origins notes what the result is made from, if the gather is in a job
    * @param killAfter the time between SIGTERM and SIGKILL
    */
   public record Settings(
@@ -55,6 +57,7 @@ public final class CommandRun {
       String role,
       Set<String> capabilities,
       Optional<String> gatherId,
+      Optional<StageOrigins> origins,
       boolean keepsStderr,
       boolean stopWhenEnded,
       Duration killAfter,

@@ -7,6 +7,7 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.live.ReceiptReader;
 import io.agentsync.cli.live.SignalHandlers;
+import io.agentsync.cli.origin.StageOrigins;
 import io.agentsync.cli.render.agent.JobReceipt;
 import io.agentsync.internal.delivery.Courier;
 import io.agentsync.model.AgentConflictException;
@@ -38,11 +39,13 @@ final class ExecWorker {
   private final CommandResult result;
   private final ExecStderr stderr;
   private final Courier courier;
+  private final Optional<StageOrigins> origins;
 
   /** Keeps its notes to itself, because {@link #started} words them for a command. */
   private final Courier starter;
 
   private Optional<SignalHandlers> signals = Optional.empty();
+  private Optional<StageOrigins.Watch> watch = Optional.empty();
   private boolean startedLate;
   private boolean undelivered;
 
@@ -60,6 +63,7 @@ final class ExecWorker {
     this.id = id;
     this.agent = agent;
     this.label = settings.label();
+    this.origins = settings.origins();
     this.result = result;
     this.stderr = stderr;
     this.courier =
@@ -156,16 +160,14 @@ final class ExecWorker {
       // The result is still recorded (G-7, G-8), but the user may prefer to stop a long command.
       call.messages().printError(start.message() + " The command is run anyway.");
     }
+    watch = origins.map(it -> it.watch(0));
   }
 
   /** Under {@code resume}, skipping a worker is normal, and needs no note. */
   private String whySkipped(Delivery start) {
-    Optional<String> changed = starter.describeChangedCommand();
-    if (changed.isEmpty() && call.resumedSince().isPresent()) {
-      return "";
-    }
-    return "The command was not run. "
-        + changed.or(starter::describeEarlierResult).orElseGet(start::message);
+    return call.resumedSince().isPresent()
+        ? ""
+        : "The command was not run. " + starter.describeEarlierResult().orElseGet(start::message);
   }
 
   /** Delivers for the command that has ended, unless it did so itself. Returns exec's exit code. */
@@ -193,6 +195,12 @@ final class ExecWorker {
 
   private ExitCode deliverOnce(int exitCode) {
     try {
+      // Even after a failure, the command may have delivered a result itself.
+      watch.map(StageOrigins.Watch::end).ifPresent(courier::recordOrigin);
+      origins
+          .flatMap(StageOrigins::call)
+          .filter(any -> exitCode == 0)
+          .ifPresent(courier::recordCall);
       return courier
           .retrying(() -> ownReceipt().map(this::judgeOwn))
           .orElseGet(() -> handIn(exitCode));

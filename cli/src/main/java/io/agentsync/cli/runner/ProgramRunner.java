@@ -4,6 +4,8 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.live.SignalHandlers;
+import io.agentsync.cli.origin.OnChange;
+import io.agentsync.cli.origin.ResumeRun;
 import io.agentsync.internal.command.CommandFailure;
 import io.agentsync.internal.command.ProgramCommand;
 import io.agentsync.model.ErrorDetail;
@@ -30,6 +32,7 @@ public final class ProgramRunner implements ProgramCommand, AutoCloseable {
   private final AgentSynchronizer synchronizer;
   private final List<String> command;
   private final boolean keepsStderr;
+  private final Optional<OnChange> changed;
   private final Consumer<ReopenReport> onPrepared;
   private final String jobId;
   private final ExecJob job;
@@ -45,12 +48,14 @@ public final class ProgramRunner implements ProgramCommand, AutoCloseable {
       AgentSynchronizer synchronizer,
       List<String> command,
       boolean keepsStderr,
+      Optional<OnChange> changed,
       Consumer<ReopenReport> onPrepared) {
     this.call = call;
     this.signal = new StopSignal(call.time());
     this.synchronizer = synchronizer;
     this.command = command;
     this.keepsStderr = keepsStderr;
+    this.changed = changed;
     this.onPrepared = onPrepared;
     this.jobId = call.jobFor("resume");
     this.job = new ExecJob(call, synchronizer, NAME, ExecJob.KILL_AFTER);
@@ -79,6 +84,7 @@ public final class ProgramRunner implements ProgramCommand, AutoCloseable {
     ProcessBuilder builder = CommandRun.builder(call, command, true);
     call.prepareEnvironment(builder.environment(), agent);
     Programs.export(builder.environment(), jobId, call.time().now().wall());
+    ResumeRun.export(call, changed, builder.environment());
     if (call.quiet()) {
       Programs.exportQuiet(builder.environment());
     }

@@ -18,6 +18,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.internal.syncpoint.InputChanges;
+import io.agentsync.internal.syncpoint.OriginRecord;
 import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.internal.syncpoint.ResultReference;
@@ -92,6 +93,7 @@ public final class GatherRecordCodec {
               in.text("reason"),
               in.moment());
       case "evidence" -> evidence(in);
+      case "revise" -> OriginCodec.readRevise(in);
       case "collect" ->
           new Collect(in.id("op"), attempt(in), in.agent("agent"), run(in), in.moment());
       case "carry" ->
@@ -123,6 +125,10 @@ public final class GatherRecordCodec {
     String op = in.id("op");
     long attempt = in.find("attempt") instanceof Long number ? number : Gather.NUMBER;
     String agent = in.agent("agent");
+    OriginRecord origin = OriginCodec.readEvidence(op, agent, in);
+    if (origin != null) {
+      return origin;
+    }
     InputChanges changes = inputs(in);
     return changes.isEmpty()
         ? new Evidence(op, agent, CauseCodec.read(in), in.moment())
@@ -272,6 +278,8 @@ public final class GatherRecordCodec {
       writeResult(begin(out, "carry", it).put("agent", it.delivery().agent()), it.delivery());
       it.delivery().failure().ifPresent(failure -> write(out, failure));
       out.put("command", it.command()).putIfTrue("pinned", it.pinned());
+    } else if (record instanceof OriginRecord it) {
+      OriginCodec.write(out, it);
     } else if (record instanceof Discard it) {
       begin(out, "discard", it).put("after", it.after()).putIfTrue("unused", it.unused());
     } else if (record instanceof GiveUp it) {

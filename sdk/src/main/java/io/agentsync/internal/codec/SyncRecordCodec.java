@@ -8,6 +8,7 @@ import io.agentsync.internal.syncpoint.Dismissal;
 import io.agentsync.internal.syncpoint.ExpectedSpec;
 import io.agentsync.internal.syncpoint.GatherRecord;
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
+import io.agentsync.internal.syncpoint.OriginRecord.LaterFormat;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -158,6 +159,9 @@ public final class SyncRecordCodec {
               in.moment());
       case FieldWriter.HEAD -> {
         long version = in.number("version");
+        if (version == OriginCodec.REVISED && in.find("op") instanceof String op) {
+          yield new LaterFormat(op, in.moment());
+        }
         boolean trimmed = version == TRIMMED && in.find("began") != null;
         if (!trimmed) {
           FieldReader.requireKnownVersion(version);

@@ -3,6 +3,7 @@ package io.agentsync.internal.command;
 import io.agentsync.internal.delivery.DelayedWrites;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.rerun.StageRerun;
+import io.agentsync.model.report.Origin;
 import io.agentsync.model.text.WorkerLabels;
 import java.time.Duration;
 import java.util.List;
@@ -42,10 +43,15 @@ public interface CommandBatch {
 
   /** Runs the command for one input, and returns its result. */
   interface Worker {
-    Object run(String worker, int index) throws CommandFailure, InterruptedException;
+    Output run(String worker, int index) throws CommandFailure, InterruptedException;
   }
 
+  /** The result of a command, and what it is made from. */
+  record Output(Object result, Origin origin) {}
+
   Plan plan();
+
+  ResultReview review();
 
   /** Returns what receives each result as it is stored, with the index of its input. */
   Optional<BiConsumer<Integer, Object>> onResult();

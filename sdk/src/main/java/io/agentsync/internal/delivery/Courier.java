@@ -20,6 +20,8 @@ import io.agentsync.internal.syncpoint.DeliverOperation.Content;
 import io.agentsync.internal.syncpoint.DeliverOperation.Receipt;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherRecord.Task;
+import io.agentsync.internal.syncpoint.Operation;
+import io.agentsync.internal.syncpoint.OriginOperations;
 import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.internal.syncpoint.ResultReference;
@@ -37,6 +39,8 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.Origin;
+import io.agentsync.model.report.StageCall;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
@@ -92,7 +96,6 @@ public final class Courier {
   private final ResultValues values;
   private boolean expectsReplay;
   private boolean full;
-  private Optional<Gather> earlier = Optional.empty();
   private Task task = Task.UNKNOWN;
 
   /**
@@ -274,29 +277,27 @@ public final class Courier {
     return new Delivery(id, worker, receipt.status());
   }
 
-  /** Returns a warning if the worker's stored result comes from another command line. */
-  public Optional<String> describeChangedCommand() {
-    return earlier()
-        .flatMap(gather -> gather.commandOf(worker))
-        .filter(stored -> task.command().filter(own -> !own.equals(stored)).isPresent())
-        .map(any -> GatherWarnings.ofChangedCommand(id, worker));
-  }
-
   /** Says how old the worker's result is, if it has one from the newest attempt. */
   public Optional<String> describeEarlierResult() {
-    return earlier()
+    return new GatherReader(route.store(), route.time(), route.handle())
+        .newestAttempt(route.gather(), SyncPointJournals.WITHOUT_PAYLOADS)
         .flatMap(gather -> gather.results().firstResultOf(worker))
         .filter(first -> !first.carriedOver())
         .map(first -> GatherWarnings.ofSkippedWork(id, scope, worker, first, now()));
   }
 
-  private Optional<Gather> earlier() {
-    if (earlier.isEmpty()) {
-      earlier =
-          new GatherReader(route.store(), route.time(), route.handle())
-              .newestAttempt(route.gather(), SyncPointJournals.WITHOUT_PAYLOADS);
-    }
-    return earlier;
+  /** Records what the result is made from that the worker is about to deliver (JOB-16). */
+  public void recordOrigin(Origin origin) {
+    OriginOperations.ofOrigin(worker, origin).forEach(this::write);
+  }
+
+  /** Records that a run of {@code resume} receives that result. */
+  public void recordCall(StageCall call) {
+    write(OriginOperations.ofCall(worker, false, call));
+  }
+
+  private void write(Operation<Boolean> record) {
+    retries.run(() -> route.handle().session().run(route.gather(), record));
   }
 
   /** Delivers a result, or a success without one. */

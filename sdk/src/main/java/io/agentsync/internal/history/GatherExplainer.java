@@ -25,6 +25,10 @@ import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.InputChanges;
+import io.agentsync.internal.syncpoint.OriginRecord;
+import io.agentsync.internal.syncpoint.OriginRecord.Called;
+import io.agentsync.internal.syncpoint.OriginRecord.MadeFrom;
+import io.agentsync.internal.syncpoint.OriginRecord.Revise;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.model.Delivery.Status;
 import io.agentsync.model.GatherStatus;
@@ -79,6 +83,9 @@ record GatherExplainer(SyncPoint point, Map<String, String> names) {
     if (record instanceof Inputs it) {
       return event(record, effect("recorded " + changes(it.changes())));
     }
+    if (record instanceof OriginRecord it) {
+      return ofOrigin(it, gather);
+    }
     if (record instanceof Carry it) {
       return new Event("carry", it.delivery().agent(), effect(carried(it)));
     }
@@ -102,6 +109,30 @@ record GatherExplainer(SyncPoint point, Map<String, String> names) {
     return record instanceof Collect it
         ? it.attempt()
         : point.gather().map(Gather::number).orElse(Gather.NUMBER);
+  }
+
+  private static Event ofOrigin(OriginRecord record, Gather gather) {
+    if (record instanceof MadeFrom it) {
+      return new Event("origin", it.agent(), effect("recorded what its result is made from"));
+    } else if (record instanceof Called it) {
+      return new Event("call", it.agent(), effect("recorded a digest of its environment"));
+    } else if (record instanceof Revise it) {
+      String what =
+          switch (it.how()) {
+            case HOLD -> "held back the results of %s, because of a change";
+            case KEEP -> "kept the results of %s";
+            case DROP -> "dropped the outdated results of %s";
+          };
+      return new Event(
+          "revise",
+          Optional.empty(),
+          gather.receipt(it.op()).isPresent()
+              ? effect(Text.format(what, list(it.workers())))
+              : gather.end().filter(end -> end.op().equals(it.op())).isPresent()
+                  ? effect("ended the attempt, whose lead had received an outdated result")
+                  : ignored(ENDED));
+    }
+    return new Event("format", Optional.empty(), effect("marked the journal as having revisions"));
   }
 
   private static String carried(Carry record) {

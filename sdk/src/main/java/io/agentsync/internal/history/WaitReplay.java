@@ -125,6 +125,7 @@ public final class WaitReplay {
       case RETRIED -> "ran the job, whose program retried this step";
       case OTHER_INPUTS -> "ran the job with other input for this stage";
       case LOST_RESULTS -> "resumed the job, which repeats the results that were lost";
+      case CHANGED -> "ran the job, which checked the results of this stage against a change";
       case REDO -> "asked to redo " + Phrases.some(record.dropped());
     };
   }

@@ -1,12 +1,15 @@
 package io.agentsync.internal.job;
 
 import io.agentsync.internal.command.CommandBatch;
+import io.agentsync.internal.command.ResultReview;
 import io.agentsync.internal.delivery.DelayedWrites;
+import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.Timeouts;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Runs a batch of the tool's commands as a fan-out. */
 public final class BatchRun {
@@ -39,16 +42,34 @@ public final class BatchRun {
     // A failing store ends the lead's wait at its deadline, but the results that the workers are
     // still trying to deliver would end with this process.
     DelayedWrites delays = batch.delayedWrites();
+    StageGate gate = new StageGate(job.context, plan.id(), batch.review());
     while (true) {
       try {
-        return ResumedRun.<Gathered<Object>, RuntimeException>ofBatch(
-                job, plan.id(), batch, me -> runner.awaitOutcome())
-            .call();
+        return ResumedRun.<Supplier<Gathered<Object>>, RuntimeException>ofBatch(
+                job, plan.id(), batch, me -> run(runner, gate, plan.id()))
+            .call()
+            .get();
       } catch (StoreException e) {
         if (!delays.any() || !delays.awaitNone(1, TimeUnit.DAYS)) {
           throw e;
         }
       }
     }
+  }
+
+  /** A refusal is thrown only later, because the batch's own agent has not failed. */
+  private static Supplier<Gathered<Object>> run(
+      FanOutRunner<Object> runner, StageGate gate, String id) throws InterruptedException {
+    ResultReview.Stop stop = runner.pass(gate).stop().orElse(null);
+    if (stop != null) {
+      return () -> {
+        throw stop.refusal();
+      };
+    }
+    Gathered<Object> gathered = runner.awaitOutcome();
+    if (gathered.success()) {
+      gate.recordCall(WorkerNames.ofLead(id), true);
+    }
+    return () -> gathered;
   }
 }

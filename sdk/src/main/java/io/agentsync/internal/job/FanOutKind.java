@@ -145,7 +145,7 @@ sealed interface FanOutKind {
         WorkerLabels labels,
         StoredWorkers stored,
         Optional<StageRerun> rerun) {
-      if (completed.test(workers)) {
+      if (completed.test(workers) && rerun.filter(StageRerun::hasOutdated).isEmpty()) {
         batch.warn(GatherWarnings.ofRepeatedBatch(plan.id()));
       }
       long done = workers.stream().filter(stored.results()::containsKey).count();

@@ -71,6 +71,9 @@ public final class FanOutRunner<T> {
   private Optional<Duration> workerTimeout = Optional.empty();
   private Optional<BiConsumer<Integer, ? super T>> callback = Optional.empty();
 
+  /** The inputs as {@link #pass} has identified them. */
+  private @Nullable List<StoredNames.Input> passedInputs;
+
   /** The wait that {@link #poll} has left running. */
   private @Nullable FanOutLead<T> polled;
 
@@ -193,9 +196,16 @@ public final class FanOutRunner<T> {
     return lead;
   }
 
+  /** Shows a batch's stored results to its gate, which may take some away before the next wait. */
+  StageGate.Passage pass(StageGate gate) throws InterruptedException {
+    List<StoredNames.Input> named = identified(true);
+    passedInputs = named;
+    return gate.passInputs(named, storedNames);
+  }
+
   private FanOutLead<T> newLead() throws InterruptedException {
     boolean replaces = kind.alwaysFollowsInputs() || job.isInResume();
-    List<StoredNames.Input> named = identified(replaces);
+    List<StoredNames.Input> named = passedInputs == null ? identified(replaces) : passedInputs;
     ScopeContext context = job.context;
     JobResuming resuming = context.job().resuming();
     Optional<StoredWorkers> found = resuming.workers(gatherId);

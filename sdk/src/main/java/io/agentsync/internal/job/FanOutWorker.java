@@ -5,6 +5,7 @@ import io.agentsync.internal.agent.FutureResults;
 import io.agentsync.internal.agent.JoinedAgent;
 import io.agentsync.internal.agent.Need;
 import io.agentsync.internal.agent.WorkerBlock;
+import io.agentsync.internal.command.CommandBatch;
 import io.agentsync.internal.command.CommandFailure;
 import io.agentsync.internal.delivery.Courier;
 import io.agentsync.internal.delivery.FailureLog;
@@ -136,6 +137,10 @@ final class FanOutWorker {
         deliver(
             () -> {
               Object returned = callBlock(onInterrupt);
+              if (returned instanceof CommandBatch.Output output) {
+                block.courier().recordOrigin(output.origin());
+                returned = output.result();
+              }
               if (returned != null || !joined.need.wasStopped()) {
                 result.set(work.results().stored(name, returned));
               }

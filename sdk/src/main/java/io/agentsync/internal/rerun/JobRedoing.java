@@ -57,7 +57,7 @@ public final class JobRedoing {
     this.isFanOut = FanOutStages.isFanOut(stage, found);
     current.addAll(found.lastLed().orElse(found).spec().required());
     if (!isFanOut) {
-      current.addAll(found.results().allResults().keySet());
+      current.addAll(found.results().storedWorkers());
       current.addAll(found.redone());
     }
     this.labels = new WorkerLabels(stage, isFanOut ? current : Set.of(), found.displayNames());
@@ -116,7 +116,7 @@ public final class JobRedoing {
 
   /** Returns one worker for each result of any run, unless a successor has taken its place. */
   private Map<String, String> resultsById() {
-    Set<String> results = new TreeSet<>(found.results().allResults().keySet());
+    Set<String> results = new TreeSet<>(found.results().storedWorkers());
     Set<String> known = new HashSet<>(results);
     known.addAll(current);
     Map<String, String> byId = new HashMap<>();
@@ -131,7 +131,7 @@ public final class JobRedoing {
   }
 
   private List<String> matching(String typed) {
-    if (current.contains(typed) || found.results().hasResultOf(typed)) {
+    if (current.contains(typed) || found.results().storedWorkers().contains(typed)) {
       return List.of(typed);
     }
     List<String> fitting = labels.matching(typed);
@@ -149,7 +149,7 @@ public final class JobRedoing {
   private Set<String> toDrop(Set<String> chosen, boolean wholeStage) {
     Set<String> ids = chosen.stream().map(this::idOf).collect(Collectors.toSet());
     Set<String> names = new TreeSet<>(chosen);
-    for (String worker : found.results().allResults().keySet()) {
+    for (String worker : found.results().storedWorkers()) {
       if (wholeStage || ids.contains(idOf(worker))) {
         names.add(worker);
       }
@@ -161,7 +161,8 @@ public final class JobRedoing {
   private boolean drop(Set<String> pending) {
     for (Gather newest = found; ; newest = reopening.newest(stage)) {
       Gather seen = newest;
-      pending.removeIf(it -> seen.redone().contains(it) && !seen.results().hasResultOf(it));
+      Set<String> stored = seen.results().storedWorkers();
+      pending.removeIf(it -> seen.redone().contains(it) && !stored.contains(it));
       if (pending.isEmpty()) {
         return true;
       }

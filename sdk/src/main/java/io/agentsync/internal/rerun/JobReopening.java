@@ -17,6 +17,7 @@ import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.ReopenOperation;
+import io.agentsync.internal.syncpoint.ReopenOperation.Changed;
 import io.agentsync.internal.syncpoint.ReopenOperation.Drop;
 import io.agentsync.internal.syncpoint.ReopenOperation.Purpose;
 import io.agentsync.internal.syncpoint.ReopenOperation.Replace;
@@ -210,12 +211,18 @@ public record JobReopening(
    * changed since it was seen.
    */
   boolean reopenAsSeen(String gatherId, Gather seen, Purpose purpose) {
+    return reopen(gatherId, ReopenOperation.of(operator, purpose, Optional.of(seen.lastOp())));
+  }
+
+  /** Begins the attempt after one that has ended, unless someone else has done so (JOB-16). */
+  public void reopenToRevise(String gatherId, long ended) {
+    reopen(gatherId, ReopenOperation.of(operator, new Changed(ended), Optional.empty()));
+  }
+
+  private boolean reopen(String gatherId, ReopenOperation operation) {
     JournalName name = SyncSpaces.gathers(Scope.ofJob(job)).journal(gatherId);
     handle.session().jobs().enter(job);
-    Result result =
-        handle
-            .session()
-            .run(name, ReopenOperation.of(operator, purpose, Optional.of(seen.lastOp())));
+    Result result = handle.session().run(name, operation);
     if (result.effect() == ReopenOperation.Effect.GONE) {
       throw deleted();
     }

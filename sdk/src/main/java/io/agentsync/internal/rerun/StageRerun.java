@@ -21,6 +21,7 @@ public final class StageRerun {
     FAILED("failed before"),
     UNFINISHED("not finished before"),
     REDONE("to redo"),
+    OUTDATED("outdated"),
     UNFIT("no longer readable"),
     NEW("new or changed");
 
@@ -42,6 +43,7 @@ public final class StageRerun {
    * @param planned the workers of the last attempt that had a lead
    * @param failed the planned workers that failed or were lost, unless they were always skipped
    * @param accepted the workers whose failures a program has accepted
+   * @param outdated the workers whose results have just been dropped because of a change
    * @param command the command of one planned worker, which stands for all
    */
   public record Past(
@@ -49,6 +51,7 @@ public final class StageRerun {
       Set<String> failed,
       Set<String> accepted,
       Set<String> redone,
+      Set<String> outdated,
       Optional<Command> command) {
 
     /** The digest of the command with which a worker has started. */
@@ -65,6 +68,7 @@ public final class StageRerun {
                       failedWhenTried(last),
                       Set.copyOf(newest.queries().acceptedFailures().keySet()),
                       Set.copyOf(newest.redone()),
+                      newest.queries().outdated(),
                       anyCommand(last)));
     }
 
@@ -109,6 +113,8 @@ public final class StageRerun {
       Part part = past.planned().contains(worker) ? Part.UNFINISHED : Part.NEW;
       if (results.contains(worker) || copied.contains(worker)) {
         part = Part.STORED;
+      } else if (past.outdated().contains(worker)) {
+        part = Part.OUTDATED;
       } else if (keepsPartial && past.accepted().contains(worker)) {
         part = Part.KEPT;
       } else if (past.redone().contains(worker)) {
@@ -135,6 +141,11 @@ public final class StageRerun {
     return counts.entrySet().stream()
         .map(it -> it.getValue() + " " + it.getKey().words)
         .collect(Collectors.joining(", ", id + ": ", ""));
+  }
+
+  /** Returns whether results are repeated because what they were made from has changed. */
+  public boolean hasOutdated() {
+    return counts.containsKey(Part.OUTDATED);
   }
 
   /** Returns the workers that have been tried, and that the last run has left as failed. */

@@ -39,13 +39,20 @@ public record GatherReader(JournalStore store, TimeSource time, StoreHandle hand
 
   /** Does the same with the results, which the session keeps for a lead that is about to come. */
   public <T> Optional<T> readForLead(JournalName name, Function<Gather, T> reader) {
+    return follow(name, true, reader);
+  }
+
+  /** Reads a gather through the session, whose next call there then reads only what is new. */
+  public <T> Optional<T> follow(JournalName name, boolean withResults, Function<Gather, T> reader) {
     StoreSession session = handle.session();
     StoreView view = viewOf(name);
     Optional<T> found =
         session.follows(name) || exists(view, name)
-            ? session.readGather(name, true, ofNewest(reader))
+            ? session.readGather(name, withResults, ofNewest(reader))
             : Optional.empty();
-    return found.or(() -> newestAttempt(view, name, SyncPointJournals.KIND).map(reader));
+    SyncPointJournals kind =
+        withResults ? SyncPointJournals.KIND : SyncPointJournals.WITHOUT_PAYLOADS;
+    return found.or(() -> newestAttempt(view, name, kind).map(reader));
   }
 
   private static boolean exists(StoreView view, JournalName name) {

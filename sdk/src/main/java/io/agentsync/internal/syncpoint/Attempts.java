@@ -23,6 +23,7 @@ final class Attempts {
   final Map<String, String> commands = new HashMap<>();
 
   final CarriedResults results = new CarriedResults();
+  final Origins origins = new Origins();
   final KnownInputs inputs;
 
   /** When the gather's first attempt began, even if that attempt has been trimmed. */
@@ -119,6 +120,7 @@ final class Attempts {
     if (hasResults) {
       hasResults = false;
       results.forget();
+      origins.forgetResults();
       all.forEach(it -> it.results().forgetOwnResults());
     }
   }

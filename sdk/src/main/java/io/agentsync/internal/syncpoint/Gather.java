@@ -13,6 +13,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.OriginRecord.Revise;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
@@ -145,6 +146,11 @@ public final class Gather extends Generation {
   /** Returns what this attempt remembers of its workers' results. */
   public GatherResults results() {
     return results;
+  }
+
+  /** Returns how the results of all attempts were made. */
+  public Origins origins() {
+    return attempts.origins;
   }
 
   /** Returns a read-only view of this attempt. */
@@ -470,6 +476,7 @@ public final class Gather extends Generation {
     if (open() && !results.hasResultOf(record.agent())) {
       attempts.commands.compute(
           record.agent(), (worker, old) -> record.task().command().orElse(null));
+      origins().forget(record.agent());
     }
     lastReceipts.remove(record.agent());
     if (open()) {
@@ -498,6 +505,9 @@ public final class Gather extends Generation {
     see(worker, record.at());
     Status receipt = receiptFor(worker);
     Optional<StoredFailure> failure = fits ? record.failure() : Optional.of(record.refusal());
+    if (failure.isEmpty() && origins().held.containsKey(worker)) {
+      origins().forget(worker);
+    }
     boolean tooLarge =
         receipt == Status.RECORDED && failure.filter(ResultLimits::isRefusal).isPresent();
     room.note(record, failure.isPresent(), tooLarge);
@@ -533,6 +543,32 @@ public final class Gather extends Generation {
     }
     if (fits) {
       room.count(record);
+    }
+    counted(record.op(), record.at(), Optional.empty());
+  }
+
+  /** A lead that takes each result as it arrives cannot give one back, so its attempt ends. */
+  void revise(Revise record) {
+    if (attempts.receipts.containsKey(record.op())) {
+      return;
+    }
+    if (leads.anyStreams() && record.workers().stream().anyMatch(this::hasCountedSuccess)) {
+      Optional<String> reason = Optional.of("a result that its lead had received was outdated");
+      end = new End(SyncOutcome.ABORTED, reason, Optional.empty(), record.op(), record.at());
+      return;
+    }
+    attempts.receipts.put(record.op(), Status.RECORDED);
+    if (record.how() == Revise.How.KEEP) {
+      for (String worker : results.restore(record.workers())) {
+        see(worker, record.at());
+        lastReceipts.put(worker, Status.RECORDED);
+      }
+    } else {
+      results.holdBack(record.workers()).forEach(lastReceipts::remove);
+    }
+    if (record.how() == Revise.How.DROP) {
+      record.workers().forEach(origins()::forget);
+      marks.outdated.addAll(record.workers());
     }
     counted(record.op(), record.at(), Optional.empty());
   }
@@ -635,6 +671,7 @@ public final class Gather extends Generation {
           attempts.noteWorker(worker, next);
         });
     record.dropped().forEach(worker -> attempts.results.drop(next, worker));
+    record.dropped().forEach(origins()::forget);
   }
 
   /** Returns the workers that the plan names, or that have come to this attempt. */

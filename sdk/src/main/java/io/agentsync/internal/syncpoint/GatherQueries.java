@@ -180,6 +180,11 @@ public final class GatherQueries {
     return failures;
   }
 
+  /** Returns the workers whose results this attempt has dropped because of their origins. */
+  public Set<String> outdated() {
+    return Set.copyOf(marks.outdated);
+  }
+
   /** Returns when the first attempt began. */
   public Moment firstOpenedAt() {
     return attempts.began;

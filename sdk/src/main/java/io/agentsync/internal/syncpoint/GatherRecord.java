@@ -12,7 +12,19 @@ import java.util.Set;
  * A record that only the journal of a gather has. A record that names no attempt belongs to the
  * newest one. Deadlines, repairs and removals use the records of {@link SyncRecord}.
  */
-public sealed interface GatherRecord extends SyncRecord {
+public sealed interface GatherRecord extends SyncRecord
+    permits GatherRecord.Start,
+        GatherRecord.Deliver,
+        GatherRecord.Lead,
+        GatherRecord.Lose,
+        GatherRecord.Evidence,
+        GatherRecord.Inputs,
+        GatherRecord.Collect,
+        GatherRecord.Discard,
+        GatherRecord.GiveUp,
+        GatherRecord.Reopen,
+        GatherRecord.Carry,
+        OriginRecord {
 
   /** Returns the operation ID, which no other record has. */
   String op();
@@ -294,6 +306,8 @@ public sealed interface GatherRecord extends SyncRecord {
       RETRIED,
       OTHER_INPUTS,
       LOST_RESULTS,
+      /** The origins of some results call for a revision (JOB-16). */
+      CHANGED,
       REDO;
 
       /** Returns whether the failures that a program has accepted stay accepted (JOB-12). */

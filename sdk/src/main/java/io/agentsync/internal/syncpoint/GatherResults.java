@@ -1,9 +1,11 @@
 package io.agentsync.internal.syncpoint;
 
+import io.agentsync.internal.syncpoint.Workers.Fate;
 import io.agentsync.model.text.StoredPayload;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -64,6 +66,41 @@ public final class GatherResults {
     firstResultOf(worker).ifPresent(first -> firstResults.put(worker, first.withReturn()));
   }
 
+  /** Takes successes out of this open attempt, and returns their workers (JOB-16). */
+  Set<String> holdBack(Set<String> names) {
+    Map<String, FirstResult> firsts = new HashMap<>();
+    names.forEach(worker -> firstResultOf(worker).ifPresent(it -> firsts.put(worker, it)));
+    Map<String, Fate> taken = workers.retract(names);
+    taken.forEach(
+        (worker, fate) -> {
+          FirstResult first = Objects.requireNonNull(firsts.get(worker)).inNextAttempt();
+          attempts.origins.held.put(worker, new Origins.Held(fate, first));
+          firstResults.remove(worker);
+        });
+    return taken.keySet();
+  }
+
+  /** Lets successes that were held back count in this open attempt, and returns their workers. */
+  Set<String> restore(Set<String> names) {
+    Set<String> restored = new HashSet<>();
+    for (String worker : names) {
+      Origins.Held held = attempts.origins.held.remove(worker);
+      if (held != null) {
+        workers.set(worker, held.fate());
+        firstResults.put(worker, held.first());
+        restored.add(worker);
+      }
+    }
+    return restored;
+  }
+
+  /** Returns the workers that have a result, even if it is held back. */
+  public Set<String> storedWorkers() {
+    Set<String> stored = new HashSet<>(allResults().keySet());
+    stored.addAll(attempts.origins.held.keySet());
+    return stored;
+  }
+
   Stream<CarriedResults.Result> usableCarried() {
     Set<String> named = gather.plan().map(GatherPlan::workers).orElse(Set.of());
     return named.isEmpty()
@@ -82,8 +119,11 @@ public final class GatherResults {
 
   /** Returns the large results that any attempt has (G-17). Only the newest one knows them all. */
   public Set<String> largeResults() {
-    return Stream.concat(
-            attempts.results.all().map(it -> it.fate.result()), allResults().values().stream())
+    return Stream.of(
+            attempts.results.all().map(it -> it.fate.result()),
+            attempts.origins.held.values().stream().map(it -> it.fate().result()),
+            allResults().values().stream())
+        .flatMap(some -> some)
         .flatMap(Optional::stream)
         .filter(ResultReference.class::isInstance)
         .map(it -> ((ResultReference) it).id())

@@ -59,6 +59,10 @@ final class Leads {
     return streaming.contains(op);
   }
 
+  boolean anyStreams() {
+    return !streaming.isEmpty();
+  }
+
   Optional<Lead> latestCallOf(String lead) {
     return Optional.ofNullable(latest.get(lead));
   }

@@ -31,6 +31,15 @@ public record OutdatedAttempts(
    * @param cutoff the time up to which history is deleted
    */
   public static Optional<OutdatedAttempts> of(Gather newest, List<RunSpan> runs, Instant cutoff) {
+    // A replay adds no attempt, but a record of its call (JOB-16).
+    return ofAttempts(newest, runs, cutoff)
+        .or(
+            () ->
+                Optional.of(none(newest)).filter(any -> newest.origins().hasOutdatedCall(cutoff)));
+  }
+
+  private static Optional<OutdatedAttempts> ofAttempts(
+      Gather newest, List<RunSpan> runs, Instant cutoff) {
     List<Gather> all = newest.attempts();
     for (int i = all.size() - 1; i >= 0; i--) {
       Gather attempt = all.get(i);

@@ -71,6 +71,9 @@ public record ReopenOperation(
    */
   public record Redo(Set<String> workers) implements Purpose {}
 
+  /** A new attempt in which results can be revised, if the given one has ended (JOB-16). */
+  public record Changed(long attempt) implements Purpose {}
+
   /** What the operation has found. Only {@code REOPENED} is a change. */
   public enum Effect {
     REOPENED,
@@ -124,6 +127,9 @@ public record ReopenOperation(
     if (purpose instanceof Replace replace) {
       return newest.accepts(replace.plan()) ? Effect.COMPLETE : Effect.REOPENED;
     }
+    if (purpose instanceof Changed changed) {
+      return newest.number() == changed.attempt() ? Effect.REOPENED : Effect.COMPLETE;
+    }
     if (purpose instanceof Redo || (newest.completed() && !dropped(newest).isEmpty())) {
       return Effect.REOPENED;
     }
@@ -164,6 +170,9 @@ public record ReopenOperation(
     }
     if (purpose instanceof Replace) {
       return Why.OTHER_INPUTS;
+    }
+    if (purpose instanceof Changed) {
+      return Why.CHANGED;
     }
     return purpose instanceof Redo ? Why.REDO : Why.LOST_RESULTS;
   }

@@ -13,6 +13,9 @@ import java.util.function.UnaryOperator;
 /** The workers that a rerun has to repeat, and the failures that it may skip, in one attempt. */
 final class RerunMarks {
 
+  /** The workers whose results this attempt has dropped because of their origins (JOB-16). */
+  final Set<String> outdated = new HashSet<>();
+
   private final Set<String> redone = new HashSet<>();
   private Map<String, StoredFailure> accepted = new HashMap<>();
   private Optional<Moment> redoneAt = Optional.empty();

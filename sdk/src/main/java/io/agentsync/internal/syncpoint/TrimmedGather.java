@@ -5,8 +5,13 @@ import io.agentsync.internal.syncpoint.GatherRecord.Collect;
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Inputs;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
+import io.agentsync.internal.syncpoint.OriginRecord.Called;
+import io.agentsync.internal.syncpoint.OriginRecord.LaterFormat;
+import io.agentsync.internal.syncpoint.OriginRecord.MadeFrom;
+import io.agentsync.internal.syncpoint.OriginRecord.Revise;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Removed;
+import io.agentsync.internal.syncpoint.Workers.Fate;
 import io.agentsync.model.Moment;
 import io.agentsync.model.text.StoredPayload;
 import java.util.ArrayList;
@@ -92,7 +97,7 @@ public final class TrimmedGather {
       if (!it.optional()) {
         add(failure(it.op(), it.agent(), it.refusal(), it.at()));
       }
-    } else if (!(record instanceof Removed || isOldReplay(record))) {
+    } else if (!(record instanceof Removed || record instanceof Called || isOldReplay(record))) {
       add(record);
     }
   }
@@ -122,16 +127,10 @@ public final class TrimmedGather {
         .results
         .in(oldest.number())
         .filter(it -> !outdated.results().contains(it.worker))
-        .forEach(
-            it -> {
-              Moment at = new Moment(it.first.at(), Optional.empty(), 0);
-              Deliver success =
-                  new Deliver(
-                      op(), it.worker, it.fate.result(), it.fate.bytes(), Optional.empty(), at);
-              add(
-                  new Carry(
-                      success, oldest.commandOf(it.worker), outdated.pinned().contains(it.worker)));
-            });
+        .forEach(it -> carry(oldest, it.worker, it.fate, it.first));
+    Map<String, Origins.Held> held = new TreeMap<>(oldest.origins().held);
+    held.keySet().retainAll(left);
+    held.forEach((worker, it) -> carry(oldest, worker, it.fate(), it.first()));
     acceptedBefore(oldest)
         .forEach(
             (worker, failure) -> {
@@ -143,6 +142,10 @@ public final class TrimmedGather {
                         false));
               }
             });
+    for (Set<String> workers : OriginOperations.portions(held.keySet())) {
+      add(new LaterFormat(op(), record.at()));
+      add(new Revise(op(), oldest.number(), Revise.How.HOLD, workers, record.at()));
+    }
     List<String> named =
         oldest.displayNames().keySet().stream().filter(left::contains).sorted().toList();
     for (int from = 0; from < named.size(); from += NAMES_AT_ONCE) {
@@ -152,6 +155,14 @@ public final class TrimmedGather {
           .forEach(worker -> names.put(worker, oldest.displayNames().getOrDefault(worker, "")));
       addInputs(oldest, new InputChanges(List.of(), names));
     }
+  }
+
+  private void carry(Gather oldest, String worker, Fate fate, FirstResult first) {
+    Moment at = new Moment(first.at(), Optional.empty(), 0);
+    Deliver success = new Deliver(op(), worker, fate.result(), fate.bytes(), Optional.empty(), at);
+    add(new Carry(success, oldest.commandOf(worker), outdated.pinned().contains(worker)));
+    OriginOperations.parts(oldest.origins().of(worker))
+        .forEach(part -> add(new MadeFrom(op(), worker, part, at)));
   }
 
   /** A program accepts failures when it returns, which may be after the next attempt has begun. */

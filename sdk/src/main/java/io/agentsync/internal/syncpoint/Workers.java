@@ -65,7 +65,7 @@ final class Workers {
   /** The workers in {@link #fates} that have a place. Without a plan, all of them have one. */
   private final Set<String> placed = new HashSet<>();
 
-  /** The workers with a place that have succeeded. Once there is a plan, this only grows. */
+  /** The workers with a place that have succeeded. For a streaming lead, this only grows. */
   private final List<String> successes = new ArrayList<>();
 
   /** The failures for which the grace period for retries has not been declared over (JOB-2). */
@@ -115,20 +115,49 @@ final class Workers {
     starts.put(worker, record);
     Fate fate = fates.get(worker);
     if (fate != null && (fate.is(LOST) || (record.inJob() && fate.is(FAILED)))) {
-      boolean wasFull = allAccountedFor();
-      fates.remove(worker);
-      placed.remove(worker);
-      unsuccessful.remove(worker);
-      retriable.remove(worker);
-      if (wasFull) {
-        // Another worker may have delivered while the failure was holding the last place.
-        fates.forEach(
-            (other, its) -> {
-              if (!placed.contains(other)) {
-                place(other, its);
-              }
-            });
+      vacate(worker);
+    }
+  }
+
+  /**
+   * Takes back the successes of some workers, which are then awaited again (JOB-16).
+   *
+   * @return the successes, by worker
+   */
+  Map<String, Fate> retract(Set<String> workers) {
+    Map<String, Fate> taken = new LinkedHashMap<>();
+    for (String worker : workers) {
+      CarriedResults.Result before = carried.in(attempt, worker);
+      Fate fate = before == null ? fates.get(worker) : before.fate;
+      if (fate != null && fate.failure().isEmpty()) {
+        taken.put(worker, fate);
+        carried.drop(attempt, worker);
+        starts.remove(worker);
       }
+    }
+    taken.forEach(
+        (worker, fate) -> {
+          placedBytes -= placed.contains(worker) ? fate.bytes() : 0;
+          vacate(worker);
+        });
+    successes.removeIf(taken::containsKey);
+    return taken;
+  }
+
+  private void vacate(String worker) {
+    boolean wasFull = allAccountedFor();
+    fates.remove(worker);
+    placed.remove(worker);
+    unsuccessful.remove(worker);
+    retriable.remove(worker);
+    if (wasFull) {
+      // Another worker may have delivered while this one was holding the last place.
+      fates.forEach(
+          (other, its) -> {
+            if (!placed.contains(other)) {
+              place(other, its);
+            }
+          });
     }
   }
 

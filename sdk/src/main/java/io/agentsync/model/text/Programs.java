@@ -2,8 +2,10 @@ package io.agentsync.model.text;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Says how the program that runs under {@code resume} is known in the store, and how the processes
@@ -14,7 +16,10 @@ public final class Programs {
   /** The agent that stands for a job's program. */
   public static final String AGENT = "resume:lead";
 
-  /** Lists the enclosing calls of {@code resume}, the outermost first, as {@code JOB=MILLIS}. */
+  /**
+   * Lists the enclosing calls of {@code resume}, the outermost first, as {@code JOB=MILLIS}. Facts
+   * about a call follow it as {@code NAME:WORD}.
+   */
   public static final String VARIABLE = "AGENT_SYNC_RESUMED";
 
   /** A word in {@link #VARIABLE} that follows a call with {@code -q}. */
@@ -59,6 +64,29 @@ public final class Programs {
   /** Tells a child process that its {@code resume} has {@code -q}. Call {@link #export} first. */
   public static void exportQuiet(Map<String, String> environment) {
     environment.merge(VARIABLE, QUIET, (calls, word) -> calls + " " + word);
+  }
+
+  /** Tells a child process a fact about its {@code resume}. Call {@link #export} first. */
+  public static void exportFact(Map<String, String> environment, String name, String word) {
+    environment.merge(VARIABLE, name + ":" + word, (calls, fact) -> calls + " " + fact);
+  }
+
+  /** Returns the facts of each enclosing call, the outermost first, or of the calls for one job. */
+  public static List<Map<String, String>> facts(String variable, Optional<String> job) {
+    List<Map<String, String>> calls = new ArrayList<>();
+    Map<String, String> facts = new HashMap<>();
+    for (String word : variable.split(" ", -1)) {
+      String[] parts = word.split(word.contains("=") ? "=" : ":", 2);
+      if (word.contains("=")) {
+        facts = new HashMap<>();
+        if (job.map(parts[0]::equals).orElse(true)) {
+          calls.add(facts);
+        }
+      } else if (parts.length == 2) {
+        facts.put(parts[0], parts[1]);
+      }
+    }
+    return calls;
   }
 
   /** Returns whether an enclosing call has {@code -q}, given the value of the variable. */

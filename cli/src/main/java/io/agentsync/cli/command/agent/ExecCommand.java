@@ -8,6 +8,9 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.invocation.SuggestedCommand;
 import io.agentsync.cli.invocation.TypedArguments;
+import io.agentsync.cli.origin.OnChange;
+import io.agentsync.cli.origin.Stage;
+import io.agentsync.cli.origin.StageOrigins;
 import io.agentsync.cli.runner.CommandResult;
 import io.agentsync.cli.runner.CommandRun;
 import io.agentsync.cli.runner.ExecJob;
@@ -159,6 +162,13 @@ public final class ExecCommand extends Subcommand<Integer> {
               + " Requires a job.")
   Optional<Duration> killAfter = Optional.empty();
 
+  @Option(
+      names = OnChange.OPTION,
+      paramLabel = OnChange.LABEL,
+      converter = OnChange.Converter.class,
+      description = OnChange.HELP + " Requires --deliver-to and a job.")
+  Optional<OnChange> changed = Optional.empty();
+
   public ExecCommand(Invocation call) {
     super(call);
   }
@@ -168,6 +178,10 @@ public final class ExecCommand extends Subcommand<Integer> {
     checkResultOptions();
     gatherId.ifPresent(id -> Names.require("gather ID", id));
     checkJobOptions();
+    Optional<StageOrigins> origins =
+        gatherId
+            .filter(any -> call.scope().isJob())
+            .map(id -> new StageOrigins(call, new Stage.Worker(id, agent, command), changed));
     CommandRun.Settings settings =
         new CommandRun.Settings(
             agent,
@@ -176,6 +190,7 @@ public final class ExecCommand extends Subcommand<Integer> {
             role,
             capabilities,
             gatherId,
+            origins,
             ExecStderr.isKept(call, keepStderr, noKeepStderr, gatherId.isPresent()),
             stopWhenEnded,
             killAfter.orElse(ExecJob.KILL_AFTER),
@@ -183,6 +198,14 @@ public final class ExecCommand extends Subcommand<Integer> {
     try (CommandResult result = result();
         ExecStderr stderr = new ExecStderr(call, result::endOfOutput);
         AgentSynchronizer synchronizer = call.store().openOrCreate()) {
+      if (origins.isPresent()
+          && !synchronizer
+              .admin()
+              .job()
+              .prepareForWorker(
+                  gatherId.orElseThrow(), agent, role, settings.command(), origins.get())) {
+        origins.get().readSharedFiles();
+      }
       CommandRun run = new CommandRun(call, synchronizer, settings, result, stderr);
       int code = run.run(CommandRun.builder(call, command, !stdout));
       run.explainShellSyntax(spec, command);
@@ -203,6 +226,11 @@ public final class ExecCommand extends Subcommand<Integer> {
       throw CommandException.usage(
           "--stop-when-ended needs --deliver-to ID, which names the gather to watch");
     }
+    if (changed.isPresent() && gatherId.isEmpty()) {
+      throw CommandException.usage(
+          "--changed needs --deliver-to ID, because only a gather stores a result");
+    }
+    changed.ifPresent(any -> call.jobFor(OnChange.OPTION));
     if (stopWhenEnded || killAfter.isPresent()) {
       call.jobFor(stopWhenEnded ? "--stop-when-ended" : "--kill-after");
     }

@@ -8,6 +8,9 @@ import io.agentsync.cli.invocation.Format;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.invocation.TypedArguments;
+import io.agentsync.cli.origin.OnChange;
+import io.agentsync.cli.origin.Stage;
+import io.agentsync.cli.origin.StageOrigins;
 import io.agentsync.internal.command.CommandBatch;
 import io.agentsync.model.Names;
 import io.agentsync.model.Timeouts;
@@ -143,6 +146,13 @@ public final class FanoutCommand extends Subcommand<Integer> {
           "Write each result to DIR/INPUT.txt, and print the paths instead of the results. Outdated results are deleted. Other files are kept as with --outfile.")
   Optional<Path> resultsDir = Optional.empty();
 
+  @Option(
+      names = OnChange.OPTION,
+      paramLabel = OnChange.LABEL,
+      converter = OnChange.Converter.class,
+      description = OnChange.HELP)
+  Optional<OnChange> changed = Optional.empty();
+
   public FanoutCommand(Invocation call) {
     super(call);
   }
@@ -168,15 +178,25 @@ public final class FanoutCommand extends Subcommand<Integer> {
         new FanoutOutput(call, id, inputs, rows.firstBlank(), resultsDir, template().placeholder());
     FanoutRun.Settings settings =
         new FanoutRun.Settings(id, atATime, limit, atLeast, failFast, template(), notes(inputs));
+    StageOrigins origins = new StageOrigins(call, stage(inputs), changed);
     try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
       if (dryRun) {
         // The file is for the results, which a preview must not replace.
         call.bypassOutfile();
-        new FanoutPreview(call, settings, inputs).print(synchronizer);
+        new FanoutPreview(call, settings, inputs, origins).print(synchronizer);
         return ExitCode.DONE.code();
       }
-      return new FanoutRun(call, synchronizer, settings, inputs, output).run();
+      return new FanoutRun(call, synchronizer, settings, inputs, output, origins).run();
     }
+  }
+
+  private Stage stage(List<FanoutInput> inputs) {
+    String mark = template().placeholder();
+    return new Stage.Batch(
+        id,
+        at -> inputs.get(at).words(),
+        word -> word >= command.size() || command.get(word).contains(mark),
+        word -> fromFiles && command.get(word).equals(mark));
   }
 
   private CommandTemplate template() {

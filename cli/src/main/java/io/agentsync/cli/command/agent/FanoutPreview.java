@@ -4,13 +4,15 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.BatchPreview;
 import io.agentsync.admin.JobAdmin;
 import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.origin.StageOrigins;
 import io.agentsync.cli.text.Pieces;
 import io.agentsync.model.text.ShellWord;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** Shows what a run of {@code fanout} would start, and changes nothing. */
-record FanoutPreview(Invocation call, FanoutRun.Settings settings, List<FanoutInput> inputs) {
+record FanoutPreview(
+    Invocation call, FanoutRun.Settings settings, List<FanoutInput> inputs, StageOrigins origins) {
 
   void print(AgentSynchronizer synchronizer) {
     JobAdmin job = synchronizer.admin().job();
@@ -19,7 +21,7 @@ record FanoutPreview(Invocation call, FanoutRun.Settings settings, List<FanoutIn
             canceled -> {
               throw FanoutRun.refusal(canceled);
             });
-    BatchPreview preview = job.previewBatch(settings.plan(inputs));
+    BatchPreview preview = job.previewBatch(settings.plan(inputs), origins);
     if (inputs.isEmpty() || !preview.toRun().isEmpty()) {
       settings.printNotes(call);
     }

@@ -5,6 +5,7 @@ import io.agentsync.admin.JobCommands;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.origin.StageOrigins;
 import io.agentsync.cli.render.JobAdvice;
 import io.agentsync.cli.render.agent.BatchFailures;
 import io.agentsync.cli.render.agent.BatchProgress;
@@ -13,6 +14,7 @@ import io.agentsync.cli.render.agent.GatherReport;
 import io.agentsync.cli.runner.BatchRunner;
 import io.agentsync.internal.command.CommandBatch;
 import io.agentsync.internal.command.CommandFailure;
+import io.agentsync.internal.command.ResultReview;
 import io.agentsync.internal.delivery.Courier;
 import io.agentsync.internal.delivery.DelayedWrites;
 import io.agentsync.internal.rerun.StageRerun;
@@ -22,6 +24,7 @@ import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.report.Origin;
 import io.agentsync.model.report.QuietCommand;
 import io.agentsync.model.report.UnusableOutput;
 import io.agentsync.model.text.Phrases;
@@ -86,6 +89,7 @@ final class FanoutRun implements CommandBatch {
   private final List<FanoutInput> inputs;
   private final Plan plan;
   private final FanoutOutput output;
+  private final StageOrigins origins;
   private final BatchProgress progress;
   private final DelayedWrites delays = new DelayedWrites(this::reportDelay);
   private List<FanoutReport.Input> named = List.of();
@@ -107,7 +111,8 @@ final class FanoutRun implements CommandBatch {
       AgentSynchronizer synchronizer,
       Settings settings,
       List<FanoutInput> inputs,
-      FanoutOutput output) {
+      FanoutOutput output,
+      StageOrigins origins) {
     this.call = call;
     this.synchronizer = synchronizer;
     this.settings = settings;
@@ -115,6 +120,7 @@ final class FanoutRun implements CommandBatch {
     this.inputs = inputs;
     this.plan = settings.plan(inputs);
     this.output = output;
+    this.origins = origins;
     this.progress = new BatchProgress(inputs.size(), System::nanoTime);
   }
 
@@ -174,6 +180,11 @@ final class FanoutRun implements CommandBatch {
   }
 
   @Override
+  public ResultReview review() {
+    return origins;
+  }
+
+  @Override
   public Optional<BiConsumer<Integer, Object>> onResult() {
     return output.streams()
         ? Optional.of((at, result) -> output.stream(named.get(at), at, result))
@@ -217,6 +228,7 @@ final class FanoutRun implements CommandBatch {
       List<String> workers, WorkerLabels labels, int withResult, Optional<StageRerun> rerun) {
     if (named.isEmpty() && withResult < workers.size()) {
       settings.printNotes(call);
+      origins.readSharedFiles();
     }
     rerun.ifPresent(this::announce);
     announced = rerun.isPresent();
@@ -246,7 +258,7 @@ final class FanoutRun implements CommandBatch {
     }
   }
 
-  private Object work(BatchRunner runner, String worker, int at)
+  private Output work(BatchRunner runner, String worker, int at)
       throws CommandFailure, InterruptedException {
     FanoutInput input = inputs.get(at);
     boolean success = false;
@@ -254,6 +266,7 @@ final class FanoutRun implements CommandBatch {
     progress.started(at, columns -> labels.of(worker, columns));
     try {
       Optional<FileTime> modified = input.requireUnchanged();
+      StageOrigins.Watch watch = origins.watch(at);
       Object result =
           runner.run(
               new BatchRunner.Command(
@@ -262,6 +275,7 @@ final class FanoutRun implements CommandBatch {
                   input.words(),
                   input.stdin(),
                   settings.command().sharesProgram()));
+      Origin origin = watch.end();
       requireUnedited(input, modified);
       if (EmptyResults.isBlank(result)) {
         blank.add(at);
@@ -270,7 +284,7 @@ final class FanoutRun implements CommandBatch {
         printedAny = true;
       }
       success = true;
-      return result;
+      return new Output(result, origin);
     } catch (CommandFailure e) {
       e.unusable().ifPresent(why -> unusable.put(worker, why));
       throw e;

@@ -1,5 +1,6 @@
 package io.agentsync.cli.command.agent;
 
+import io.agentsync.cli.digest.FileTimes;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputFile;
@@ -8,15 +9,9 @@ import io.agentsync.cli.runner.Redelivery;
 import io.agentsync.cli.runner.TextSource;
 import io.agentsync.model.text.Text;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * The file to which the command of {@code exec} writes its result. A file from before the command
@@ -29,17 +24,11 @@ final class ResultFile implements CommandResult {
     TEXT
   }
 
-  /** Longer than a tick of the kernel's clock, with which it stamps files. */
-  private static final long FINE_TICK_MILLIS = 25;
-
-  /** File systems that store no fractions of a second count in steps of up to two seconds. */
-  private static final long COARSE_TICK_MILLIS = 2_100;
-
   private final Invocation call;
   private final String name;
   private final Path path;
   private final Syntax syntax;
-  private Map<String, Object> before = Map.of();
+  private FileTimes before = FileTimes.NONE;
 
   ResultFile(Invocation call, String name, Syntax syntax) {
     this.call = call;
@@ -67,32 +56,29 @@ final class ResultFile implements CommandResult {
   @Override
   public void beforeCommand(ProcessBuilder command) throws InterruptedException {
     try {
-      before = attributes();
+      before = FileTimes.of(path);
     } catch (IOException e) {
       // Usually there is no file yet. Any other problem is reported when the result is read.
       return;
     }
-    boolean coarse =
-        before.get("ctime") instanceof FileTime at
-            && at.to(TimeUnit.NANOSECONDS) % 1_000_000_000 == 0;
-    Thread.sleep(coarse ? COARSE_TICK_MILLIS : FINE_TICK_MILLIS);
+    Thread.sleep(before.tick().toMillis());
   }
 
   @Override
   public Optional<Object> read() {
-    Map<String, Object> after;
+    FileTimes after;
     try {
-      after = attributes();
+      after = FileTimes.of(path);
     } catch (NoSuchFileException e) {
       throw CommandException.usage("the command did not write " + name);
     } catch (IOException e) {
       throw CommandException.usage("cannot read %s: %s".formatted(name, OutputFile.reason(e)));
     }
-    if (!Objects.equals(after.get("isRegularFile"), true)) {
+    if (!after.isRegularFile()) {
       // Reading a pipe would block forever, now that its writer has ended.
       throw CommandException.usage(name + " is not a regular file");
     }
-    if (isLeftOver(after)) {
+    if (!after.wasWrittenSince(before)) {
       throw CommandException.usage(
           "%s is left over from before the command, which did not write it".formatted(name));
     }
@@ -100,22 +86,5 @@ final class ResultFile implements CommandResult {
         syntax == Syntax.TEXT
             ? TextSource.read(call, path, name)
             : PayloadSource.ofResult(call, "@" + name).read());
-  }
-
-  /** Only ctime reveals a copy that preserves times, but chmod, chown and ln change it too. */
-  private boolean isLeftOver(Map<String, Object> after) {
-    return same(after, "fileKey", "size", "lastModifiedTime")
-        && (same(after, "ctime") || !same(after, "mode", "uid", "gid", "nlink"));
-  }
-
-  private boolean same(Map<String, Object> after, String... attributes) {
-    return Stream.of(attributes).allMatch(it -> Objects.equals(before.get(it), after.get(it)));
-  }
-
-  private Map<String, Object> attributes() throws IOException {
-    boolean unix = path.getFileSystem().supportedFileAttributeViews().contains("unix");
-    return Files.readAttributes(
-        path,
-        unix ? "unix:fileKey,size,lastModifiedTime,isRegularFile,ctime,mode,uid,gid,nlink" : "*");
   }
 }

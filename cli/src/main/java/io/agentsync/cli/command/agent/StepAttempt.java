@@ -5,6 +5,7 @@ import io.agentsync.admin.JobAdmin.StepAgents;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.origin.StageOrigins;
 import io.agentsync.cli.runner.CommandResult;
 import io.agentsync.cli.runner.CommandRun;
 import io.agentsync.cli.runner.ExecJob;
@@ -39,6 +40,7 @@ final class StepAttempt {
   private final String id;
   private final StepAgents agents;
   private final StepInput input;
+  private final StageOrigins origins;
   private Optional<CommandRun> run = Optional.empty();
   private Optional<Integer> gaveUp = Optional.empty();
   private boolean namedHolder;
@@ -48,12 +50,14 @@ final class StepAttempt {
       AgentSynchronizer synchronizer,
       String id,
       StepAgents agents,
-      StepInput input) {
+      StepInput input,
+      StageOrigins origins) {
     this.call = call;
     this.synchronizer = synchronizer;
     this.id = id;
     this.agents = agents;
     this.input = input;
+    this.origins = origins;
   }
 
   /** Returns the outcome, or nothing if this process leaves the attempt open. */
@@ -138,6 +142,7 @@ final class StepAttempt {
             "",
             Set.of(),
             Optional.of(id),
+            Optional.of(origins),
             /* keepsStderr= */ true,
             /* stopWhenEnded= */ true,
             ExecJob.KILL_AFTER,

@@ -7,6 +7,9 @@ import io.agentsync.cli.invocation.DurationConverter;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
+import io.agentsync.cli.origin.OnChange;
+import io.agentsync.cli.origin.Stage;
+import io.agentsync.cli.origin.StageOrigins;
 import io.agentsync.cli.render.JobAdvice;
 import io.agentsync.cli.render.agent.GatherReport;
 import io.agentsync.cli.runner.UnreadInput;
@@ -77,6 +80,13 @@ public final class StepCommand extends Subcommand<Integer> {
           "Pass standard input to the command, as part of the step's input. Otherwise, the command's standard input is empty.")
   boolean stdin;
 
+  @Option(
+      names = OnChange.OPTION,
+      paramLabel = OnChange.LABEL,
+      converter = OnChange.Converter.class,
+      description = OnChange.HELP)
+  Optional<OnChange> changed = Optional.empty();
+
   public StepCommand(Invocation call) {
     super(call);
   }
@@ -100,6 +110,8 @@ public final class StepCommand extends Subcommand<Integer> {
 
   private int run(AgentSynchronizer synchronizer, StepInput input, Duration limit)
       throws InterruptedException {
+    StageOrigins origins = new StageOrigins(call, new Stage.Step(id, command), changed);
+    boolean shared = false;
     while (true) {
       StepAgents agents;
       try (WaitingNotice unused = WaitingNotice.start(call, synchronizer, id)) {
@@ -108,13 +120,23 @@ public final class StepCommand extends Subcommand<Integer> {
                 .admin()
                 .job()
                 .prepareForLeadStep(
-                    id, input.texts(), input.formerTexts(), limit, call.resumedSince());
+                    id, input.texts(), input.formerTexts(), limit, call.resumedSince(), origins);
       }
-      agents.warning().ifPresent(it -> call.messages().printTrouble(List.of("warning: " + it)));
-      StepAttempt attempt = new StepAttempt(call, synchronizer, id, agents, input);
+      if (!shared) {
+        agents.warning().ifPresent(it -> call.messages().printTrouble(List.of("warning: " + it)));
+      }
+      if (!agents.finished()) {
+        origins.readSharedFiles();
+      }
+      StepAttempt attempt = new StepAttempt(call, synchronizer, id, agents, input, origins);
       Gathered<Object> gathered = attempt.await(limit).orElse(null);
       if (gathered == null) {
         return attempt.codeWithoutOutcome();
+      }
+      if (gathered.success() && attempt.run().isEmpty() && !agents.finished() && !shared) {
+        // Another process has made the result meanwhile, perhaps from other files.
+        shared = true;
+        continue;
       }
       GatherReport report =
           GatherReport.of(

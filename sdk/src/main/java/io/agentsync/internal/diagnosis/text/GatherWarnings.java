@@ -70,12 +70,6 @@ public final class GatherWarnings {
             label, id, Phrases.since(first.at(), now), afterReplay(scope, id + " " + worker));
   }
 
-  /** Tells a worker that is skipped that its result is from another command line. */
-  public static String ofChangedCommand(String id, String worker) {
-    return "The command of %2$s has changed, but \"%1$s\" keeps the result of the earlier command. To replace that result, use `redo %1$s %2$s`."
-        .formatted(id, worker);
-  }
-
   /** Warns a program that calling a step again only returns the stored result. */
   public static String ofRepeatedStep(String id) {
     return "The step %1$s has already been called with the same input in this run, so it returns the same result without doing the work. In a loop, put the round into the ID, as in \"%1$s-2\"."
@@ -84,7 +78,7 @@ public final class GatherWarnings {
 
   /** Warns a script that calling a batch again only returns the stored results. */
   public static String ofRepeatedBatch(String id) {
-    return "The batch %1$s has already been completed with the same command and inputs in this run, so it reuses the stored results. A changed script or environment is not noticed. To get new results, give each call its own ID, as in \"%1$s-2\", or put what differs into an argument."
+    return "The batch %1$s has already been completed with the same command and inputs in this run, so it returns the same results without doing the work. In a loop, put the round into the ID, as in \"%1$s-2\"."
         .formatted(id);
   }
 

@@ -1,0 +1,288 @@
+package io.agentsync.internal.job;
+
+import io.agentsync.internal.agent.Deliveries;
+import io.agentsync.internal.agent.JoinedAgent;
+import io.agentsync.internal.command.CommandFailure;
+import io.agentsync.internal.command.ResultReview;
+import io.agentsync.internal.command.ResultReview.Decision;
+import io.agentsync.internal.command.ResultReview.Proceed;
+import io.agentsync.internal.command.ResultReview.Stop;
+import io.agentsync.internal.delivery.Courier;
+import io.agentsync.internal.lead.GatherLead;
+import io.agentsync.internal.lead.GatherOwner;
+import io.agentsync.internal.naming.StoredNames;
+import io.agentsync.internal.naming.WorkerNames;
+import io.agentsync.internal.rerun.StoredOrigins;
+import io.agentsync.internal.synchronizer.ScopeContext;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.InputUpdate;
+import io.agentsync.internal.syncpoint.Operation;
+import io.agentsync.internal.syncpoint.OriginOperations;
+import io.agentsync.internal.syncpoint.OriginRecord.Revise.How;
+import io.agentsync.internal.syncpoint.StoredFailure;
+import io.agentsync.journal.JournalName;
+import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.ResultType;
+import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.Origin;
+import io.agentsync.model.report.StageCall;
+import io.agentsync.model.text.FreeText;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * Stands between one of the tool's stages and its stored results (JOB-16). It shows them to the
+ * tool's {@link ResultReview}, and changes the gather so that only the results that have passed
+ * count. The stage then runs as usual, and so repeats whatever has no result.
+ *
+ * <p>A stop is recorded as an ordinary failure of the workers whose results are held back, which is
+ * how every report and every lead learns of it.
+ */
+public final class StageGate {
+
+  /** The exit code with which the tool refuses a stage. */
+  private static final int REFUSED = 2;
+
+  /**
+   * What the gate has found and done.
+   *
+   * @param workers the worker for each input; empty for a new gather
+   * @param finished whether every input has a result that is reused
+   */
+  public record Passage(List<String> workers, boolean finished, Optional<Stop> stop) {
+
+    private static final Passage OPEN = new Passage(List.of(), false, Optional.empty());
+  }
+
+  private final ScopeContext context;
+  private final String id;
+  private final JournalName gather;
+  private final ResultReview review;
+
+  public StageGate(ScopeContext context, String id, ResultReview review) {
+    this.context = context;
+    this.id = id;
+    this.gather = context.gathers().journal(id);
+    this.review = review;
+  }
+
+  /**
+   * Prepares a step or a batch, and records a stop.
+   *
+   * @param shown the display name of each input in its stored form, or none
+   */
+  public Passage passInputs(List<StoredNames.Input> inputs, List<String> shown)
+      throws InterruptedException {
+    Optional<Long> run = review.call().map(StageCall::run);
+    Passage passage =
+        pass(true, it -> StoredOrigins.ofInputs(id, it, inputs, run), Optional.empty());
+    if (passage.stop().isPresent()) {
+      failStage(passage.workers(), shown, passage.stop().get());
+    }
+    return passage;
+  }
+
+  /** Prepares a worker of {@code exec}, and records a stop. */
+  public Passage passWorker(String worker, String role, List<String> command)
+      throws InterruptedException {
+    Optional<Long> run = review.call().map(StageCall::run);
+    Passage passage =
+        pass(
+            false,
+            it -> StoredOrigins.ofWorker(it, worker, run),
+            Optional.of(WorkerNames.ofCommand(context.scope().id(), worker, command)));
+    if (passage.stop().isPresent()) {
+      failWorker(worker, role, passage.stop().get());
+    }
+    return passage;
+  }
+
+  /** Returns what the review decides, and changes nothing. */
+  public static Decision preview(StoredOrigins found, ResultReview review) {
+    List<ResultReview.Stored> results = new ArrayList<>();
+    found
+        .results()
+        .forEach(
+            (input, it) -> results.add(new ResultReview.Stored(input, it.origin(), it.call())));
+    return review.judge(results);
+  }
+
+  /** Records that this run has received the result of a worker, or a lead all of its results. */
+  public void recordCall(String agent, boolean ofLead) {
+    StageCall call = review.call().orElse(null);
+    if (call != null) {
+      context.session().run(gather, OriginOperations.ofCall(agent, ofLead, call));
+    }
+  }
+
+  /** The command is present if the names of the workers do not already stand for it. */
+  private Passage pass(
+      boolean leads, Function<Gather, StoredOrigins> reader, Optional<String> command)
+      throws InterruptedException {
+    while (true) {
+      StoredOrigins found = context.gathers().reader().follow(gather, leads, reader).orElse(null);
+      if (found == null || found.results().isEmpty()) {
+        return Passage.OPEN;
+      }
+      Decision decision =
+          command.filter(it -> hasOtherCommand(found, it)).isPresent()
+              ? new Proceed(found.results().keySet(), Map.of())
+              : preview(found, review);
+      if (Thread.interrupted()) {
+        // The review may not have read its files to the end.
+        throw new InterruptedException("Interrupted while checking the results of " + id + ".");
+      }
+      Map<How, List<String>> revisions = revisions(found, decision);
+      Optional<Stop> stop = decision instanceof Stop it ? Optional.of(it) : Optional.empty();
+      if (!revisions.isEmpty() && context.job().cancellation().isPresent()) {
+        // The stage is refused for that reason.
+        return Passage.OPEN;
+      }
+      if (!revisions.isEmpty() && !found.open()) {
+        context.job().reopening().reopenToRevise(id, found.attempt());
+      } else if (write(found, decision, revisions)) {
+        boolean finished =
+            decision instanceof Proceed proceed
+                && found.results().size() - proceed.repeated().size() == found.workers().size();
+        return new Passage(found.workers(), finished, stop);
+      }
+    }
+  }
+
+  private static boolean hasOtherCommand(StoredOrigins found, String command) {
+    return found.results().values().stream()
+        .anyMatch(it -> it.command().filter(stored -> !stored.equals(command)).isPresent());
+  }
+
+  private static Map<How, List<String>> revisions(StoredOrigins found, Decision decision) {
+    Map<How, List<String>> revisions = new EnumMap<>(How.class);
+    found
+        .results()
+        .forEach(
+            (input, result) ->
+                revisionOf(input, result, decision)
+                    .ifPresent(
+                        how ->
+                            revisions
+                                .computeIfAbsent(how, any -> new ArrayList<>())
+                                .addAll(result.names())));
+    return revisions;
+  }
+
+  private static Optional<How> revisionOf(
+      int input, StoredOrigins.Result result, Decision decision) {
+    if (decision instanceof Stop stop) {
+      return stop.doubted().contains(input) ? Optional.of(How.HOLD) : Optional.empty();
+    }
+    if (((Proceed) decision).repeated().contains(input)) {
+      return Optional.of(How.DROP);
+    }
+    // Also if the cause of an earlier stop has gone away, as after an edit that was undone.
+    return result.held() ? Optional.of(How.KEEP) : Optional.empty();
+  }
+
+  /** Returns false if the attempt has ended first. */
+  private boolean write(StoredOrigins found, Decision decision, Map<How, List<String>> revisions) {
+    List<Operation<Boolean>> origins = new ArrayList<>();
+    if (decision instanceof Proceed proceed) {
+      found
+          .results()
+          .forEach(
+              (input, result) -> {
+                Origin accepted = proceed.accepted().getOrDefault(input, Origin.NONE);
+                result
+                    .names()
+                    .forEach(it -> origins.addAll(OriginOperations.ofOrigin(it, accepted)));
+              });
+    }
+    if (!origins.isEmpty()) {
+      context.session().runAll(gather, origins);
+    }
+    for (Map.Entry<How, List<String>> some : revisions.entrySet()) {
+      for (Operation<Boolean> revision :
+          OriginOperations.ofRevision(found.attempt(), some.getKey(), some.getValue())) {
+        if (!context.session().run(gather, revision)) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  /** Leads an attempt in which every worker without a result has failed. */
+  private void failStage(List<String> workers, List<String> shown, Stop stop)
+      throws InterruptedException {
+    Map<String, String> names = new HashMap<>();
+    for (int at = 0; at < shown.size(); at++) {
+      if (!shown.get(at).isBlank()) {
+        names.put(workers.get(at), shown.get(at));
+      }
+    }
+    GatherLead<Object> lead =
+        new GatherLead<>(
+            context,
+            id,
+            WorkerNames.ofLead(id),
+            ResultType.of(Object.class),
+            new StoppedStage(shown.isEmpty() ? InputUpdate.NONE : InputUpdate.of(workers, names)));
+    lead.from(workers);
+    context.job().resuming().prepareForLead(id, lead.plan());
+    Set<String> succeeded =
+        context.gathers().reader().read(gather, it -> Set.copyOf(it.succeeded())).orElse(Set.of());
+    List<Courier> doubted = new ArrayList<>();
+    List<Courier> others = new ArrayList<>();
+    for (int at = 0; at < workers.size(); at++) {
+      if (!succeeded.contains(workers.get(at))) {
+        (stop.doubted().contains(at) ? doubted : others).add(courier(workers.get(at)));
+      }
+    }
+    Courier.failAll(doubted, StoredFailure.of(failure(stop)));
+    Courier.failAll(
+        others,
+        StoredFailure.of(FanOutWorker.notStarted("other results of the stage may be outdated")));
+    lead.awaitOutcome();
+  }
+
+  /** Until a gather has a lead, only the failure of the agent makes its job fail (JOB-9). */
+  private void failWorker(String worker, String role, Stop stop) throws InterruptedException {
+    String printed = failure(stop).message();
+    ErrorDetail detail = ErrorDetail.ofStderr(printed, Optional.of(printed));
+    try {
+      JoinedAgent.join(context, worker, role, Set.of(), Optional.of(id))
+          .<Boolean, CommandFailure>runAndClose(
+              me -> {
+                courier(worker).fail(failure(stop));
+                throw new CommandFailure(
+                    WorkerFailure.exited(REFUSED, stop.failure()), detail, Optional.empty());
+              });
+    } catch (CommandFailure recorded) {
+      // The caller throws the refusal instead.
+    }
+  }
+
+  private static WorkerFailure failure(Stop stop) {
+    return WorkerFailure.reported(FreeText.reason(stop.failure()));
+  }
+
+  private Courier courier(String worker) {
+    return new Deliveries(context).courier(id, worker);
+  }
+
+  private record StoppedStage(InputUpdate inputs) implements GatherOwner {
+
+    @Override
+    public void begun(CompletableFuture<?> wait) {}
+
+    @Override
+    public boolean isFanOut() {
+      return true;
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package io.agentsync.internal.rerun;
+
+import io.agentsync.internal.naming.StoredNames;
+import io.agentsync.internal.naming.WorkerNames;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherPlan;
+import io.agentsync.model.report.Origin;
+import io.agentsync.model.report.StageCall;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What a gather has for the inputs of one call of a stage (JOB-16).
+ *
+ * @param attempt the newest attempt
+ * @param workers the worker for each input
+ * @param results the results, by the position of their input
+ */
+public record StoredOrigins(
+    long attempt, boolean open, List<String> workers, Map<Integer, Result> results) {
+
+  /**
+   * One stored result.
+   *
+   * @param names the names that it is stored under. A fan-out may have copied it (JOB-10).
+   * @param command the digest of its command line
+   */
+  public record Result(
+      List<String> names,
+      boolean held,
+      Origin origin,
+      Optional<StageCall> call,
+      Optional<String> command) {}
+
+  /**
+   * Finds the results for the inputs of a step or a batch.
+   *
+   * @param run the run of {@code resume} that the caller belongs to
+   */
+  public static StoredOrigins ofInputs(
+      String id, Gather newest, List<StoredNames.Input> inputs, Optional<Long> run) {
+    Set<String> stored = newest.results().storedWorkers();
+    Set<String> planned = newest.plan().map(GatherPlan::workers).orElse(Set.of());
+    Map<String, List<String>> byId = new HashMap<>();
+    for (String name : stored) {
+      byId.computeIfAbsent(WorkerNames.idIn(name), any -> new ArrayList<>(1)).add(name);
+    }
+    List<String> workers = new ArrayList<>();
+    Map<Integer, Result> results = new HashMap<>();
+    for (StoredNames.Worker each :
+        new StoredNames(id, planned, stored, any -> true).workersFor(inputs, true)) {
+      List<String> names = byId.get(WorkerNames.idIn(each.name()));
+      if (names != null) {
+        results.put(workers.size(), result(newest, each.name(), names, run));
+      }
+      workers.add(each.name());
+    }
+    return new StoredOrigins(newest.number(), newest.open(), workers, results);
+  }
+
+  /** Finds the result of a worker whose name the user has chosen. */
+  public static StoredOrigins ofWorker(Gather newest, String worker, Optional<Long> run) {
+    List<String> only = List.of(worker);
+    boolean stored =
+        newest.results().hasResultOf(worker) || newest.origins().heldWorkers().contains(worker);
+    return new StoredOrigins(
+        newest.number(),
+        newest.open(),
+        only,
+        stored ? Map.of(0, result(newest, worker, only, run)) : Map.of());
+  }
+
+  private static Result result(
+      Gather newest, String worker, List<String> names, Optional<Long> run) {
+    Origin origin = Origin.NONE;
+    boolean held = false;
+    for (String name : names) {
+      origin = origin.isEmpty() ? newest.origins().of(name) : origin;
+      held |= newest.origins().heldWorkers().contains(name);
+    }
+    return new Result(
+        names,
+        held,
+        origin,
+        run.isEmpty() ? Optional.empty() : newest.origins().callOf(run.get(), worker),
+        newest.commandOf(worker));
+  }
+}

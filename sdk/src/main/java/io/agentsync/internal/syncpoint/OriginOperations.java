@@ -1,0 +1,146 @@
+package io.agentsync.internal.syncpoint;
+
+import io.agentsync.internal.syncpoint.Operation.Step;
+import io.agentsync.internal.syncpoint.OriginRecord.Called;
+import io.agentsync.internal.syncpoint.OriginRecord.LaterFormat;
+import io.agentsync.internal.syncpoint.OriginRecord.MadeFrom;
+import io.agentsync.internal.syncpoint.OriginRecord.Revise;
+import io.agentsync.model.Moment;
+import io.agentsync.model.Names;
+import io.agentsync.model.report.Origin;
+import io.agentsync.model.report.StageCall;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The operations that write an {@link OriginRecord}. Each appends its record until the gather shows
+ * the effect, and returns false if the gather no longer takes it.
+ */
+public final class OriginOperations {
+
+  /** This many files fit into a record. */
+  private static final int FILES_AT_ONCE = 5_000;
+
+  private OriginOperations() {}
+
+  /** Returns the operations that add to the origin of a worker's result; none if it is empty. */
+  public static List<Operation<Boolean>> ofOrigin(String worker, Origin origin) {
+    List<Operation<Boolean>> operations = new ArrayList<>();
+    parts(origin).forEach(part -> operations.add(new AddOrigin(worker, part)));
+    return operations;
+  }
+
+  /** Returns the operation that records a call; see {@link Called}. */
+  public static Operation<Boolean> ofCall(String agent, boolean ofLead, StageCall call) {
+    return new AddCall(agent, ofLead, call);
+  }
+
+  /** Returns the operations that revise the results of some workers in an open attempt. */
+  public static List<Operation<Boolean>> ofRevision(
+      long attempt, Revise.How how, Collection<String> workers) {
+    List<Operation<Boolean>> operations = new ArrayList<>();
+    portions(workers)
+        .forEach(it -> operations.add(new Revision(attempt, how, it, false, Optional.empty())));
+    return operations;
+  }
+
+  /** Splits an origin into parts that each fit into a record. */
+  static List<Origin> parts(Origin origin) {
+    if (origin.files().size() <= FILES_AT_ONCE) {
+      return origin.isEmpty() ? List.of() : List.of(origin);
+    }
+    Map<Integer, Map<Integer, Origin.NamedFile>> parts = new HashMap<>();
+    origin
+        .files()
+        .forEach(
+            (word, file) ->
+                parts
+                    .computeIfAbsent(word / FILES_AT_ONCE, any -> new HashMap<>())
+                    .put(word, file));
+    return parts.values().stream().map(files -> new Origin(origin.directory(), files)).toList();
+  }
+
+  /** Splits workers into portions whose names each fit into a record. */
+  static List<Set<String>> portions(Collection<String> workers) {
+    List<String> all = List.copyOf(workers);
+    List<Set<String>> portions = new ArrayList<>();
+    for (int from = 0; from < all.size(); from += ReopenOperation.AT_ONCE) {
+      portions.add(
+          Names.sorted(all.subList(from, Math.min(all.size(), from + ReopenOperation.AT_ONCE))));
+    }
+    return portions;
+  }
+
+  private static Optional<Gather> writable(SyncPoint point) {
+    return point.removed().isPresent() ? Optional.empty() : point.gather();
+  }
+
+  private record AddOrigin(String worker, Origin origin) implements Operation<Boolean> {
+
+    @Override
+    public Step<Boolean> next(SyncPoint point, Moment now, String freshOp) {
+      Gather gather = writable(point).orElse(null);
+      return gather == null || gather.origins().of(worker).includes(origin)
+          ? new Step.Done<>(gather != null)
+          : new Step.Append<>(new MadeFrom(freshOp, worker, origin, now), this);
+    }
+  }
+
+  private record AddCall(String agent, boolean ofLead, StageCall call)
+      implements Operation<Boolean> {
+
+    @Override
+    public Step<Boolean> next(SyncPoint point, Moment now, String freshOp) {
+      Gather gather = writable(point).orElse(null);
+      if (gather == null) {
+        return new Step.Done<>(false);
+      }
+      Called record = new Called(freshOp, agent, ofLead, call, now);
+      for (String worker : record.workers(gather)) {
+        if (!gather.origins().callOf(call.run(), worker).equals(Optional.of(call))) {
+          return new Step.Append<>(record, this);
+        }
+      }
+      return new Step.Done<>(true);
+    }
+  }
+
+  /**
+   * Appends a {@link LaterFormat}, and then the {@link Revise}.
+   *
+   * @param marked whether the first of those has been appended
+   * @param written the second, once it has been appended
+   */
+  private record Revision(
+      long attempt, Revise.How how, Set<String> workers, boolean marked, Optional<Revise> written)
+      implements Operation<Boolean> {
+
+    @Override
+    public Step<Boolean> next(SyncPoint point, Moment now, String freshOp) {
+      Gather gather = writable(point).orElse(null);
+      if (gather != null && written.flatMap(it -> gather.receipt(it.op())).isPresent()) {
+        return new Step.Done<>(true);
+      }
+      if (gather == null || gather.number() != attempt || !gather.open()) {
+        return new Step.Done<>(false);
+      }
+      if (!marked) {
+        return new Step.Append<>(
+            new LaterFormat(freshOp, now), new Revision(attempt, how, workers, true, written));
+      }
+      Revise record = written.orElseGet(() -> new Revise(freshOp, attempt, how, workers, now));
+      return new Step.Append<>(
+          record, new Revision(attempt, how, workers, true, Optional.of(record)));
+    }
+
+    @Override
+    public boolean needsDurability() {
+      return true;
+    }
+  }
+}

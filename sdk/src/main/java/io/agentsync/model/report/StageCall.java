@@ -1,0 +1,9 @@
+package io.agentsync.model.report;
+
+/**
+ * How a run of {@code resume} has called a stage (JOB-16).
+ *
+ * @param run when that run began, in milliseconds since 1970
+ * @param environment digests of the environment variables, from which no value can be recovered
+ */
+public record StageCall(long run, String environment) {}
