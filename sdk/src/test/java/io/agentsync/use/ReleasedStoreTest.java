@@ -152,6 +152,14 @@ class ReleasedStoreTest {
   }
 
   @Test
+  @NeedsProc
+  void sp27_teamsKeepTheirGuests() throws Exception {
+    assertThat(SampleGuests.describeAndContinue(inThisBoot(copy("6b23ea7d-guests")).toString()))
+        .containsExactlyElementsOf(
+            Files.readAllLines(RECORDED.resolve("6b23ea7d-guests/facts.txt")));
+  }
+
+  @Test
   void job15_trimmedJobsContinueWithoutRepeatingACall() throws Exception {
     assertThat(SampleTrimmedJobs.describeAndContinue(copy("1b16d44b-trimmed").toString()))
         .containsExactlyElementsOf(

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A shell job that was killed or trimmed under a released commit finishes with today's tool, and
- * repeats no call that has a result. Each engine's module holds the recorded store.
+ * A shell job that was killed, trimmed or finished under a released commit runs with today's tool,
+ * and repeats no call that has a result. Each engine's module holds the recorded store.
  */
 @Tag("needs-time")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
@@ -83,6 +83,23 @@ class ReleasedScriptTest {
           thursday by today
           """);
 
+  private static final String FINISHED_BY = "6b23ea7d-guests";
+
+  private static final Sample FINISHED =
+      new Sample(
+          "sample-finished-jobs.sh",
+          List.of(),
+          """
+          plan by the release
+          wind by the release
+          tides by the release
+          solar by the release
+          outline by the release
+          wind.txt by the release
+          tides.txt by the release
+          critic by the release
+          """);
+
   @TempDir(factory = ShortPath.class)
   private Path directory;
 
@@ -131,6 +148,21 @@ class ReleasedScriptTest {
   @Test
   void job15_aTrimmedBatchKeepsItsResultsOnZooKeeper() throws Exception {
     RecordedStore.onZooKeeper(TRIMMED_BY, directory, store -> assertFinishes(TRIMMED, store));
+  }
+
+  @Test
+  void finishedJobsRepeatNoCallInADirectory() throws Exception {
+    assertFinishes(FINISHED, RecordedStore.inDirectory(FINISHED_BY, directory));
+  }
+
+  @Test
+  void finishedJobsRepeatNoCallOnPostgres() throws Exception {
+    RecordedStore.onPostgres(FINISHED_BY, store -> assertFinishes(FINISHED, store));
+  }
+
+  @Test
+  void finishedJobsRepeatNoCallOnZooKeeper() throws Exception {
+    RecordedStore.onZooKeeper(FINISHED_BY, directory, store -> assertFinishes(FINISHED, store));
   }
 
   private void assertFinishes(Sample sample, String store) throws Exception {

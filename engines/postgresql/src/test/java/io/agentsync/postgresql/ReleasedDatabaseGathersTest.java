@@ -59,6 +59,11 @@ class ReleasedDatabaseGathersTest {
   }
 
   @Test
+  void sp27_teamsKeepTheirGuests() throws Exception {
+    assertSameFacts("6b23ea7d-guests", "SampleGuests");
+  }
+
+  @Test
   void job15_trimmedJobsContinueWithoutRepeatingACall() throws Exception {
     assertSameFacts("1b16d44b-trimmed", "SampleTrimmedJobs");
   }
