@@ -9,11 +9,10 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.Main;
 import io.agentsync.cli.testing.LocalPostgres;
 import io.agentsync.cli.testing.RecordedStore;
-import io.agentsync.cli.testing.ReleasedBuild;
 import io.agentsync.cli.testing.SituationMaker;
-import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -154,54 +153,48 @@ class RealFaultsTest {
     }
   }
 
-  /** It loses no all-clear either. The contract cites this test by its name. */
+  /**
+   * It loses no all-clear either. {@code sample-early-changes.sh} has recorded the file and its
+   * store. The contract cites this test by its name.
+   */
   @ParameterizedTest
   @CsvSource({"1b16d44b", "6b80acd4"})
-  @Timeout(900)
   @EnabledOnOs(OS.LINUX)
-  void theStateFileOfTheLastReleaseRepeatsNoMail(String release, @TempDir Path scratch)
-      throws Exception {
-    String store = directory.resolve("store").toString();
-    Tool tool = Tool.in(Map.of("AGENT_SYNC_STORE", store, "XDG_STATE_HOME", directory.toString()));
-    for (String agent : List.of("awaited", "alone")) {
-      var unused = tool.run("exec", agent, "--", "sh", "-c", "echo broken >&2; kill -9 $$");
-    }
-    var unused = tool.run("step", "fetch", "--job", "j", "--", "false");
-    try (TestStore points = new TestStore(Path.of(store))) {
-      points.timedOut("failed");
-      unused = tool.run("arrive", "open", "--agent", "a", "--with", "awaited", "--timeout", "1h");
-      String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-      String jar = ReleasedBuild.jar(release, scratch).toString();
-      assertThat(output(List.of(java, "-jar", jar, "--store", store, "stats", "--changes")))
-          .contains("New: sync point open", "New: sync point failed", "New: agent alone", "fetch");
-      Path copy = directory.resolve("copy");
-      RecordedStore.copyTree(
-          directory.resolve("sync-diag"), Files.createDirectory(copy).resolve("sync-diag"));
+  void theStateFileOfTheLastReleaseRepeatsNoMail(String release) throws Exception {
+    Path recorded = Path.of("src/test/resources/changes", release);
+    Path store = directory.toRealPath().resolve("store");
+    RecordedStore.copyTree(recorded.resolve("store"), store);
+    Instant now = Instant.parse(Files.readString(recorded.resolve("time.txt")).strip());
+    Tool tool = withRecordedState(recorded, store, "state").at(now);
 
-      for (int i = 0; i < 2; i++) {
-        assertThat(tool.run("stats", "--changes")).isEqualTo(new Ran(1, "", ""));
-      }
-
-      points.completed("failed");
-      for (String fix :
-          List.of(
-              "deregister alone",
-              "deregister awaited",
-              "arrive open --agent awaited",
-              "step fetch --job j true")) {
-        assertThat(tool.run(fix.split(" ", -1)).code()).as(fix).isZero();
-      }
-      assertOneAllClearEach(tool);
-      // For the copy, the problems have ended before the first check after the upgrade.
-      assertOneAllClearEach(
-          Tool.in(Map.of("AGENT_SYNC_STORE", store, "XDG_STATE_HOME", copy.toString())));
+    for (int i = 0; i < 2; i++) {
+      assertThat(tool.run("stats", "--changes")).isEqualTo(new Ran(1, "", ""));
     }
+
+    for (String fix :
+        List.of(
+            "arrive failed --agent a --with a",
+            "deregister alone",
+            "deregister awaited",
+            "arrive open --agent awaited",
+            "step fetch --job j true")) {
+      assertThat(tool.run(fix.split(" ", -1)).code()).as(fix).isZero();
+    }
+    assertOneAllClearEach(tool, now);
+    // For the copy, the problems have ended before the first check after the upgrade.
+    assertOneAllClearEach(withRecordedState(recorded, store, "copy"), now);
   }
 
-  private static void assertOneAllClearEach(Tool tool) {
+  private Tool withRecordedState(Path recorded, Path store, String name) throws IOException {
+    Path home = directory.resolve(name);
+    RecordedStore.restoreState(recorded.resolve("state"), store, home);
+    return Tool.in(Map.of("AGENT_SYNC_STORE", store.toString(), "XDG_STATE_HOME", home.toString()));
+  }
+
+  private static void assertOneAllClearEach(Tool tool, Instant now) {
     List<String> mails = new ArrayList<>();
     for (int hours : List.of(0, 2, 13)) {
-      Ran ran = tool.at(Instant.now().plus(Duration.ofHours(hours))).run("stats", "--changes");
+      Ran ran = tool.at(now.plus(Duration.ofHours(hours))).run("stats", "--changes");
       assertThat(ran.code()).as(ran.toString()).isZero();
       ran.out().lines().filter(it -> !it.startsWith("Store: ")).forEach(mails::add);
     }

@@ -1,5 +1,7 @@
 package io.agentsync.cli.testing;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -9,6 +11,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingServer;
@@ -62,6 +65,25 @@ public final class RecordedStore {
     try (TestingServer server = new TestingServer(spec, true)) {
       test.at("zookeeper://%s/agents?connect-timeout=30s".formatted(server.getConnectString()));
     }
+  }
+
+  /**
+   * Copies a state file of {@code stats --changes} that was recorded in {@code /srv/changes}, and
+   * renames it for another store.
+   */
+  public static void restoreState(Path recorded, Path store, Path stateHome) throws IOException {
+    Path target = stateHome.resolve(stateFile(store.toString()));
+    Files.createDirectories(target.getParent());
+    Files.copy(
+        recorded.resolve(stateFile("/srv/changes/store")),
+        target,
+        StandardCopyOption.REPLACE_EXISTING);
+  }
+
+  /** Returns the path that a release gives to the state file of a check without options. */
+  public static String stateFile(String store) {
+    String key = "[%s, Optional.empty, Optional.empty, Optional.empty]".formatted(store);
+    return "sync-diag/changes-%s.json".formatted(UUID.nameUUIDFromBytes(key.getBytes(UTF_8)));
   }
 
   public static void copyTree(Path source, Path target) throws IOException {

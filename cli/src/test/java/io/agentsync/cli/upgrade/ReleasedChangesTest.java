@@ -1,6 +1,6 @@
 package io.agentsync.cli.upgrade;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.agentsync.cli.testing.RecordedStore.stateFile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -11,13 +11,11 @@ import io.agentsync.testing.NeedsProc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -40,8 +38,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ParameterizedClass
 @ValueSource(strings = {"79f93d73", "604e2605", "dc945abc"})
 class ReleasedChangesTest {
-
-  private static final String RECORDED_STORE = "/srv/changes/store";
 
   private static final String NEW = "New";
   private static final String ALL_CLEAR = "all-clear";
@@ -91,7 +87,7 @@ class ReleasedChangesTest {
     assertThat(mailsAbout("open|relapsed|blocked|awaited|expired|monday")).isEmpty();
   }
 
-  /** After a rollback, the release has to find its fields, whatever the code now calls them. */
+  /** A file with other fields needs a new format number, or the release would misread it. */
   @Test
   void theSavedFileKeepsTheFieldsOfItsVersion() throws IOException {
     Path file = directory.resolve(stateFile(store.toString()));
@@ -173,18 +169,7 @@ class ReleasedChangesTest {
   }
 
   private void restoreState(String recording) throws IOException {
-    Path target = directory.resolve(stateFile(store.toString()));
-    Files.createDirectories(target.getParent());
-    Files.copy(
-        recorded.resolve(recording).resolve(stateFile(RECORDED_STORE)),
-        target,
-        StandardCopyOption.REPLACE_EXISTING);
-  }
-
-  /** Returns the path that the release gives to the file of a check without options. */
-  private static String stateFile(String store) {
-    String key = "[%s, Optional.empty, Optional.empty, Optional.empty]".formatted(store);
-    return "sync-diag/changes-%s.json".formatted(UUID.nameUUIDFromBytes(key.getBytes(UTF_8)));
+    RecordedStore.restoreState(recorded.resolve(recording), store, directory);
   }
 
   private void fix(String commands) {
