@@ -415,7 +415,7 @@
             </environmentVariables>
             <systemPropertyVariables>
               <user.home>${test.home}</user.home>
-              <!-- Only for Maven, Git and npm, when they fetch something that a test needs. -->
+              <!-- Only for npm, when it fetches something that a test needs. -->
               <agentsync.developerHome>${user.home}</agentsync.developerHome>
               <agentsync.torture>${agentsync.torture}</agentsync.torture>
             </systemPropertyVariables>

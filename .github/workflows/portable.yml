@@ -51,8 +51,6 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-          # RollingUpgradeTest builds a released commit.
-          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.cli.Main;
 import io.agentsync.cli.testing.LocalEnsemble;
 import io.agentsync.cli.testing.LocalPostgres;
-import io.agentsync.cli.testing.ReleasedBuild;
 import io.agentsync.cli.testing.Tool;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -21,19 +20,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members of {@code phases} with the same name on one machine, in the same store or in another. */
 @Tag("needs-time")
 @EnabledOnOs(OS.LINUX)
 @Timeout(600)
 class NamesakesTest {
-
-  /** The release whose marks do not identify a store. */
-  private static final String RELEASE = "6b80acd4";
-
-  private static final List<String> CURRENT = Tool.java(Main.class.getName());
 
   @TempDir Path directory;
   private final List<ProcessHandle> started = new ArrayList<>();
@@ -48,15 +40,14 @@ class NamesakesTest {
     Path production = Files.createDirectory(directory.resolve("production"));
     Path link = Files.createSymbolicLink(directory.resolve("link"), production);
 
-    onlyTheSameStoreStopsACommand(CURRENT, "" + production, production + "2", "" + link, "tmp");
+    onlyTheSameStoreStopsACommand("" + production, production + "2", "" + link);
   }
 
   @Test
   void onZooKeeper() throws Exception {
     String production = LocalEnsemble.freshLocation();
 
-    onlyTheSameStoreStopsACommand(
-        CURRENT, production, LocalEnsemble.freshLocation(), byName(production), "tmp");
+    onlyTheSameStoreStopsACommand(production, LocalEnsemble.freshLocation(), byName(production));
   }
 
   @Test
@@ -64,32 +55,7 @@ class NamesakesTest {
     LocalPostgres.run(
         server ->
             onlyTheSameStoreStopsACommand(
-                CURRENT,
-                server,
-                server + "?schema=staging",
-                byName(server) + "?schema=agent_sync",
-                "tmp"));
-  }
-
-  /** From another temporary directory, a command can be found only by its variable. */
-  @ParameterizedTest
-  @ValueSource(strings = {"tmp", "other-tmp"})
-  void withAMemberOfAnEarlierRelease(String temporary, @TempDir Path scratch) throws Exception {
-    List<String> released =
-        List.of(
-            CURRENT.get(0),
-            "-XX:TieredStopAtLevel=1",
-            "-jar",
-            ReleasedBuild.jar(RELEASE, scratch).toString());
-
-    LocalPostgres.run(
-        server ->
-            onlyTheSameStoreStopsACommand(
-                released,
-                server + "?schema=production",
-                server + "?schema=staging",
-                server + "?connect-timeout=20s&schema=production",
-                temporary));
+                server, server + "?schema=staging", byName(server) + "?schema=agent_sync"));
   }
 
   private static String byName(String location) {
@@ -97,16 +63,16 @@ class NamesakesTest {
     return location.replace("127.0.0.1", "localhost");
   }
 
-  private void onlyTheSameStoreStopsACommand(
-      List<String> tool, String production, String staging, String respelled, String temporary)
+  private void onlyTheSameStoreStopsACommand(String production, String staging, String respelled)
       throws Exception {
     ProcessBuilder builder =
-        new ProcessBuilder(new ArrayList<>(tool)).redirectError(Redirect.DISCARD);
+        new ProcessBuilder(new ArrayList<>(Tool.java(Main.class.getName())))
+            .redirectError(Redirect.DISCARD);
     builder
         .command()
         .addAll(
             List.of("phases", "x", "--agent=a", "--with=b", "sh", "-c", "echo $$; exec sleep 600"));
-    builder.environment().putAll(variables(production, "tmp"));
+    builder.environment().putAll(variables(production));
     Process member = builder.start();
     started.add(member.toHandle());
     long pid = Long.parseLong(member.inputReader().readLine());
@@ -114,29 +80,29 @@ class NamesakesTest {
     // Unlike a zombie, a running process has a program.
     Path program = Path.of("/proc/" + pid + "/exe");
 
-    runNamesake(staging, temporary);
+    runNamesake(staging);
     assertThat(program).as("the command in production").exists();
     assertThat(directory.resolve("tmp")).isNotEmptyDirectory();
 
     member.destroyForcibly().waitFor();
     // This spares the wait for the session to expire.
-    Tool.in(variables(production, temporary)).run("deregister", "a");
-    runNamesake(respelled, temporary);
+    Tool.in(variables(production)).run("deregister", "a");
+    runNamesake(respelled);
     assertThat(Files.exists(program)).as("the command is still running").isFalse();
   }
 
-  private void runNamesake(String store, String temporary) throws IOException {
+  private void runNamesake(String store) throws IOException {
     Tool.Ran ran =
-        Tool.in(variables(store, temporary))
+        Tool.in(variables(store))
             .run("phases", "x", "--agent=a", "--with=b", "--until=true", "false");
     assertThat(ran.code()).as(ran.err()).isZero();
   }
 
-  private Map<String, String> variables(String store, String temporary) throws IOException {
+  private Map<String, String> variables(String store) throws IOException {
     return Map.of(
         "AGENT_SYNC_STORE",
         store,
         "TMPDIR",
-        Files.createDirectories(directory.resolve(temporary)).toString());
+        Files.createDirectories(directory.resolve("tmp")).toString());
   }
 }

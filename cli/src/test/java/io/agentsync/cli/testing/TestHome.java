@@ -11,7 +11,7 @@ import java.util.Map;
  */
 public final class TestHome {
 
-  /** Only for Maven, Git and npm, which need their settings and caches to fetch something. */
+  /** Only for npm, which needs its settings and cache to fetch something. */
   public static final String OF_DEVELOPER =
       System.getProperty("agentsync.developerHome", System.getProperty("user.home"));
 

@@ -46,10 +46,7 @@ class ContainerTeamTest {
   }
 
   private static MemberBuild buildOf(String member) {
-    return (member.equals("scorer")
-            ? MemberBuild.ofCommand()
-            : MemberBuild.current(LedgerMember.class))
-        .contained();
+    return (member.equals("scorer") ? MemberBuild.ofCommand() : MemberBuild.ofJava()).contained();
   }
 
   private static List<Restart> restarts() {

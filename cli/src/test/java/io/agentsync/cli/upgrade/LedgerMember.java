@@ -16,13 +16,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
-/**
- * A member of a {@link MixedTeam}, which appends its work to the {@link TeamLedger}. This file is
- * also compiled by itself against a release, so it can use only what that release has. For a newer
- * API, write a subclass that overrides {@link #advance}, and call {@link #runAsProcess} from its
- * own {@code main}.
- */
-class LedgerMember extends SynchronizedAgent {
+/** A member of a {@link MixedTeam}, which appends its work to the {@link TeamLedger}. */
+final class LedgerMember extends SynchronizedAgent {
 
   static final List<String> TEAM = List.of("crawler", "scorer", "publisher");
   static final List<String> PHASES = List.of("collect", "process", "publish");
@@ -37,7 +32,7 @@ class LedgerMember extends SynchronizedAgent {
   private final Path directory;
 
   /** Takes the member's name, the store, and the directory of the ledger. */
-  LedgerMember(String[] arguments) {
+  private LedgerMember(String[] arguments) {
     super(
         arguments[0],
         AgentSynchronizer.builder().store(arguments[1]).timeout(Duration.ofMinutes(10)).build());
@@ -48,7 +43,7 @@ class LedgerMember extends SynchronizedAgent {
     new LedgerMember(arguments).runAsProcess();
   }
 
-  final void runAsProcess() throws Exception {
+  private void runAsProcess() throws Exception {
     Thread orphanGuard = new Thread(LedgerMember::endWithTheTest);
     orphanGuard.setDaemon(true);
     orphanGuard.start();
@@ -69,12 +64,8 @@ class LedgerMember extends SynchronizedAgent {
       log("begins", phases);
       work(phases.current());
       log("finished", phases);
-      advance(phases);
+      phases.advance();
     }
-  }
-
-  void advance(Phases phases) throws InterruptedException {
-    phases.advance();
   }
 
   private void work(String phase) throws IOException, InterruptedException {

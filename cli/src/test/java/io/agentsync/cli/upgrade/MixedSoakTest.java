@@ -4,6 +4,7 @@ import static io.agentsync.cli.upgrade.LedgerMember.PHASES;
 import static io.agentsync.cli.upgrade.LedgerMember.TEAM;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.cli.Main;
 import io.agentsync.cli.testing.LocalEnsemble;
 import io.agentsync.cli.testing.LocalPostgres;
 import io.agentsync.cli.testing.Tool;
@@ -158,17 +159,16 @@ class MixedSoakTest {
   }
 
   private Process start(String member) throws IOException {
-    MemberBuild build = MemberBuild.current(LedgerMember.class);
     List<String> command = new ArrayList<>();
     if (member.equals(JAVA_MEMBER)) {
-      command.addAll(build.member());
+      command.addAll(MemberBuild.ofJava().member());
       command.addAll(List.of(member, store, directory.toString()));
     } else {
       Path script = directory.resolve("work.sh");
       if (!Files.exists(script)) {
         Files.writeString(script, WORK);
       }
-      command.addAll(build.tool());
+      command.addAll(Tool.java(Main.class.getName()));
       command.addAll(List.of("phases", String.join(",", PHASES), "--store", store, "--stdout"));
       command.addAll(List.of("--agent", member, "--with", String.join(",", TEAM), "sh", "work.sh"));
     }

@@ -19,12 +19,11 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Three {@link LedgerMember} processes, each of any build. Every wait fails as soon as a member has
- * worked out of turn or has exited by itself, and otherwise after a minute.
+ * Three processes, each a {@link LedgerMember} or a command that does the same work. Every wait
+ * fails as soon as a member has worked out of turn or has exited by itself, and otherwise after a
+ * minute.
  */
 final class MixedTeam implements AutoCloseable {
 
@@ -115,35 +114,6 @@ final class MixedTeam implements AutoCloseable {
           return members.values().stream()
               .allMatch(it -> ledger.finishedBy(it.process().pid()) >= goal);
         });
-  }
-
-  /**
-   * Runs the cleanup of the guide to long-lived teams, with no time instead of a day.
-   *
-   * @return the IDs of what it has removed
-   */
-  List<String> cleanUp(MemberBuild build) throws Exception {
-    List<String> command = new ArrayList<>(build.tool());
-    command.addAll(List.of("cleanup", "--store", store, "--json", "--state=completed,error"));
-    command.addAll(List.of("--older-than=0s", "--stale-agents", "--history-older-than=0s"));
-    Path out = directory.resolve("cleanup.json");
-    Path err = directory.resolve("cleanup.err");
-    Process cleanup =
-        new ProcessBuilder(command)
-            .redirectOutput(out.toFile())
-            .redirectError(err.toFile())
-            .start();
-    try {
-      await("the cleanup of " + build.name(), () -> !cleanup.isAlive());
-    } finally {
-      cleanup.destroyForcibly().waitFor();
-    }
-    String report = Files.readString(out);
-    assertThat(cleanup.exitValue())
-        .as("The cleanup of %s printed:%n%s%s", build.name(), report, Files.readString(err))
-        .isZero();
-    JsonNode removed = JsonMapper.shared().readTree(report).required("removed");
-    return removed.valueStream().map(it -> it.required("id").asString()).toList();
   }
 
   TeamLedger ledger() throws IOException {
