@@ -9,9 +9,9 @@ import java.util.List;
  */
 final class ArchiveTraining {
 
-  /** Any two files will do. The second has to wait in the queue, and a second run replays both. */
+  /** Any files will do. The second input waits in the queue, and a second run replays both. */
   private static final String BATCH =
-      "fanout each --job j -P 1 --stdin --files /bin/sh /usr/bin/env -- echo {}";
+      "fanout each --job j -P 1 --stdin --files /bin/sh /usr/bin/env -- echo {} /etc/passwd";
 
   private static final List<String> CALLS =
       List.of(

@@ -74,13 +74,17 @@ public final class WatchedFiles {
 
   /** Notes the state of a file, which need not exist, before a command that names it. */
   public Before before(Path file) {
+    FileTimes times = FileTimes.ofRegular(file);
+    if (!times.isRegularFile()) {
+      return new Before(file, times, "", false);
+    }
     Watched known = files.get(file);
     if (known == null) {
       Watched first = new Watched();
       read(Map.of(file, first), any -> {});
       known = files.computeIfAbsent(file, any -> first);
+      times = FileTimes.ofRegular(file);
     }
-    FileTimes times = FileTimes.ofRegular(file);
     // Waiting for the next tick before each command would slow down a batch with a log.
     boolean racy = known.everWritten && times.mayHaveChangedAfter(Instant.now());
     synchronized (known) {
@@ -90,15 +94,14 @@ public final class WatchedFiles {
 
   /** Returns what the command has seen of the file; empty if it was none, or cannot be read. */
   public Optional<NamedFile> after(Before before) {
-    Watched known = files.getOrDefault(before.file(), new Watched());
     FileTimes times = FileTimes.ofRegular(before.file());
+    if (!times.isRegularFile() && !before.times().isRegularFile()) {
+      return Optional.empty();
+    }
+    Watched known = files.computeIfAbsent(before.file(), any -> new Watched());
     if (times.isRegularFile() && (before.racy() || times.wasWrittenSince(before.times()))) {
       known.everWritten = true;
-      return Optional.of(
-          new NamedFile(before.times().isRegularFile() ? before.digest() : "", true));
-    }
-    if (!before.times().isRegularFile()) {
-      return Optional.empty();
+      return Optional.of(new NamedFile(before.digest(), true));
     }
     String digest = before.digest().equals(UNKNOWN) ? readAgain(before, known) : before.digest();
     return digest.equals(UNKNOWN) && !Files.isReadable(before.file())

@@ -138,7 +138,9 @@ final class FanOutWorker {
             () -> {
               Object returned = callBlock(onInterrupt);
               if (returned instanceof CommandBatch.Output output) {
-                block.courier().recordOrigin(output.origin());
+                if (!output.origin().isEmpty()) {
+                  block.courier().recordOrigin(output.origin());
+                }
                 returned = output.result();
               }
               if (returned != null || !joined.need.wasStopped()) {
