@@ -7,10 +7,12 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.Contexts;
 import io.agentsync.SyncJob;
 import io.agentsync.admin.StoreAdmin;
+import io.agentsync.internal.command.ResultReview;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.report.FanOutStage;
+import io.agentsync.model.report.StageCall;
 import io.agentsync.model.text.Scope;
 import io.agentsync.testing.JobProcesses;
 import io.agentsync.testing.ReadCounts;
@@ -20,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -91,6 +94,19 @@ class RerunCostTest {
     assertThat(timesRead()).isEqualTo(1);
   }
 
+  private record NoChange() implements ResultReview {
+
+    @Override
+    public Decision judge(List<Stored> results) {
+      return new Proceed(Set.of(), Map.of());
+    }
+
+    @Override
+    public Optional<StageCall> call() {
+      return Optional.empty();
+    }
+  }
+
   @Test
   void aStepOfTheToolReadsItsGatherOnce() throws Exception {
     steps(jobs.outside(), 12);
@@ -100,7 +116,12 @@ class RerunCostTest {
         tool.admin()
             .job()
             .prepareForLeadStep(
-                "g", List.of("new"), List.of(), Duration.ofMinutes(1), Optional.empty());
+                "g",
+                List.of("new"),
+                List.of(),
+                Duration.ofMinutes(1),
+                Optional.empty(),
+                new NoChange());
     var outcome =
         tool.gathers().gather("g", agents.lead(), String.class).from(agents.worker()).awaitAsync();
     assertThat(tool.gathers().status("g")).isPresent();

@@ -245,15 +245,4 @@ class RedoCommandTest {
 
     assertThat(run("explain g").out()).contains(System.getProperty("user.name"), "redo");
   }
-
-  @Test
-  void aChangedCommandIsSkipped_withANote_andIsNotStored() throws IOException {
-    exec("a", "old-prompt");
-
-    Ran again = exec("a", "new-prompt");
-
-    assertThat(takeCalls()).containsExactly("old-prompt");
-    assertThat(again.err()).contains("changed", "redo g a");
-    assertThat(exec("a", "old-prompt").err()).doesNotContain("changed");
-  }
 }

@@ -29,10 +29,7 @@ public interface ResultReview {
    *
    * @param accepted what is to change about the origins of results that are reused
    */
-  record Proceed(Set<Integer> repeated, Map<Integer, Origin> accepted) implements Decision {
-
-    public static final Proceed UNCHANGED = new Proceed(Set.of(), Map.of());
-  }
+  record Proceed(Set<Integer> repeated, Map<Integer, Origin> accepted) implements Decision {}
 
   /**
    * The stage runs no command, and fails.

@@ -564,7 +564,10 @@ public final class Gather extends Generation {
         lastReceipts.put(worker, Status.RECORDED);
       }
     } else {
-      results.holdBack(record.workers()).forEach(lastReceipts::remove);
+      for (String worker : results.holdBack(record.workers())) {
+        lastReceipts.remove(worker);
+        marks.forgetAccepted(worker);
+      }
     }
     if (record.how() == Revise.How.DROP) {
       record.workers().forEach(origins()::forget);

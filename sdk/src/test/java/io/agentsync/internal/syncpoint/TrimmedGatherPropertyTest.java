@@ -9,6 +9,9 @@ import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen.Why;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.OriginRecord.MadeFrom;
+import io.agentsync.internal.syncpoint.OriginRecord.Revise;
+import io.agentsync.internal.syncpoint.OriginRecord.Revise.How;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
 import io.agentsync.internal.syncpoint.SyncRecord.Dismiss;
@@ -16,6 +19,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Moment;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.Origin;
 import io.agentsync.testing.TestSize;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,6 +32,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -148,8 +153,15 @@ class TrimmedGatherPropertyTest {
           "results", remembered(gather.results().allResults()),
           "accepted", remembered(gather.queries().acceptedFailures()),
           "names", remembered(gather.displayNames()),
+          "origins", remembered(origins(gather)),
           "redone", gather.redone(),
           "missing", gather.missing());
+    }
+
+    /** Has an entry for each result, also for those that are held back. */
+    private Map<String, Origin> origins(Gather gather) {
+      return gather.results().storedWorkers().stream()
+          .collect(Collectors.toMap(it -> it, gather.origins()::of));
     }
 
     private Map<String, Object> remembered(Map<String, ?> byWorker) {
@@ -196,6 +208,9 @@ class TrimmedGatherPropertyTest {
         team.add(anyWorker());
       }
       List<String> sorted = team.stream().sorted().toList();
+      if (whole.gather().isPresent() && random.nextInt(3) == 0) {
+        revise(sorted);
+      }
       List<Integer> order = new ArrayList<>(IntStream.range(0, team.size()).boxed().toList());
       Collections.shuffle(order, random);
       Map<String, String> names = new HashMap<>();
@@ -230,6 +245,17 @@ class TrimmedGatherPropertyTest {
       return attempt;
     }
 
+    /** A worker whose result is held back fails, as in a stage that stops (JOB-16). */
+    private void revise(List<String> team) {
+      How how = How.values()[random.nextInt(How.values().length)];
+      add(new Revise(op(), newest().number(), how, Set.copyOf(team), now()));
+      if (how == How.HOLD) {
+        Optional<StoredFailure> stop =
+            Optional.of(StoredFailure.of(WorkerFailure.reported("stop")));
+        team.forEach(it -> add(new Deliver(op(), it, Optional.empty(), 0, stop, now())));
+      }
+    }
+
     private void work(String worker) {
       if (newest().results().hasResultOf(worker) && random.nextInt(5) > 0) {
         return;
@@ -256,6 +282,7 @@ class TrimmedGatherPropertyTest {
               now(),
               ErrorDetail.NONE,
               random.nextInt(4) == 0);
+      add(new MadeFrom(op(), worker, new Origin(Optional.of("in " + seconds), Map.of()), now()));
       add(result);
     }
 

@@ -61,8 +61,13 @@ import picocli.CommandLine.Spec;
         delivered is kept in a file. If the command succeeds but its result does not count, exec
         exits as deliver does.
 
-        The command is not run if the gather already has a result from this agent, even if the
-        command line has changed. To replace that result, use `redo`. On Linux, piped input
+        In a job, another command line replaces the agent's result. If only a file on the command
+        line has changed, exec stops with exit code 2 until you add --changed keep or --changed repeat.
+        It does not notice a change to a program on the PATH, to the environment of another run, or to
+        a file that is named inside a shell string or that the command finds by itself.
+
+        Otherwise, the command is not run if the gather already has a result from this agent. To
+        replace that result, use `redo`. On Linux, piped input
         that no other command can read is then discarded, so that its writer does not get
         SIGPIPE. That stops after 10 seconds or 1 GiB, so save slower or larger input in a file.
         If the gather has run out of room for results, the command is not run either, and fails.

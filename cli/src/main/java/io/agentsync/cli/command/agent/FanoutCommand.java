@@ -56,7 +56,11 @@ import picocli.CommandLine.Parameters;
 
         To continue after a failure, Ctrl-C or a crash, run the same command again. It needs no
         `resume`. Only new, changed and failed inputs run. An input is recognized by its final arguments
-        and, with --files, by the file's contents. A changed script or environment is not noticed.
+        and by the contents of its files, as with --files or `cat {}.txt`. If another file on the
+        command line has changed, such as your script, the batch stops with exit code 2. Add --changed keep to reuse
+        the stored results, or --changed repeat to replace them. It does not notice a change to a
+        program on the PATH, to the environment of another run, or to a file that is named inside a
+        shell string or that the command finds by itself.
 
         If two copies run at the same time, the second waits and shares the first one's outcome. Other
         subcommands show the batch as a gather with one worker for each input.

@@ -34,9 +34,13 @@ import picocli.CommandLine.Spec;
         """
         Requires --job or $$AGENT_SYNC_JOB. The step's input is the command line and, with --stdin,
         standard input. For the same input, `step` prints the stored result without running the
-        command. For another input, it runs the command again. It does not notice a changed script,
-        environment variables, the working directory, or files that the command reads by itself. To
-        make one of those count, put it into an argument, or pipe it in with --stdin.
+        command. For another input, it runs the command again.
+
+        A file that the command line names belongs to the result, unless the command writes it. If
+        this run of `resume` has changed such a file, the step runs again. After any other change,
+        it stops with exit code 2 until you add --changed keep or --changed repeat. It does not notice
+        a change to a program on the PATH, to the environment of another run, or to a file that is
+        named inside a shell string or that the command finds by itself.
 
         The result is what the command prints, which must be UTF-8 text of at most 16 MiB (in
         ZooKeeper, less than 256 KiB), and may be empty. Nothing else goes to standard output.

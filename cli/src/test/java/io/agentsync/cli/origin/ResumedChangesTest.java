@@ -1,0 +1,122 @@
+package io.agentsync.cli.origin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.cli.Main;
+import io.agentsync.cli.testing.Checkout;
+import io.agentsync.cli.testing.Tool;
+import io.agentsync.cli.testing.Tool.Ran;
+import io.agentsync.model.text.ShellWord;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Changes under a real {@code resume}, in the user's default store (JOB-16). */
+@Tag("needs-time")
+@DisabledOnOs(OS.WINDOWS)
+@Timeout(300)
+class ResumedChangesTest {
+
+  @TempDir Path directory;
+
+  @BeforeEach
+  void installTheTool() throws IOException {
+    Path bin = Files.createDirectory(directory.resolve("bin"));
+    String java =
+        Tool.java(Main.class.getName()).stream()
+            .map(ShellWord::of)
+            .collect(Collectors.joining(" "));
+    Checkout.makeExecutable(
+        Files.writeString(bin.resolve("sync-diag"), "#!/bin/sh\nexec " + java + " \"$@\"\n"));
+  }
+
+  private Ran shell(String script) throws IOException, InterruptedException {
+    ProcessBuilder builder =
+        new ProcessBuilder("sh", "-c", script)
+            .directory(directory.toFile())
+            .redirectInput(new File("/dev/null"))
+            .redirectOutput(directory.resolve("out").toFile())
+            .redirectError(directory.resolve("err").toFile());
+    builder.environment().put("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"));
+    builder.environment().put("XDG_STATE_HOME", directory.resolve("state").toString());
+    builder.environment().put("AGENT_SYNC_JOB", "j");
+    Process process = builder.start();
+    try {
+      return new Ran(
+          process.waitFor(),
+          Files.readString(directory.resolve("out")),
+          Files.readString(directory.resolve("err")));
+    } finally {
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly();
+    }
+  }
+
+  @Test
+  void job16_resumePassesItsOptionOn() throws Exception {
+    String job = " -- sync-diag step s --timeout 2m -- cat text";
+    shell("echo old >text; sync-diag resume" + job + "; echo new >text");
+
+    assertThat(shell("sync-diag resume --changed repeat" + job).out()).isEqualTo("new\n");
+  }
+
+  @Test
+  void job16_aStepRunsAgainIfThisRunHasWrittenItsFile() throws Exception {
+    String job =
+        "sync-diag resume -- sh -c 'echo %s >text; sync-diag step s --timeout 2m -- cat text'";
+    shell(job.formatted("old"));
+
+    assertThat(shell(job.formatted("new")).out()).isEqualTo("new\n");
+  }
+
+  @Test
+  void theJobHasFailed_evenIfItsScriptGoesOn() throws Exception {
+    String job = "sync-diag resume -- sh -c 'sync-diag step s --timeout 2m -- cat text; true'";
+    shell("echo old >text; " + job + "; echo new >text; " + job);
+
+    assertThat(shell("sync-diag jobs -o plain --outcome failed").out()).isNotEmpty();
+  }
+
+  @Test
+  void theDirectoryOfResumeCounts_soAScriptMayChangeItsOwn() throws Exception {
+    String job =
+        "sync-diag resume -- sh -c 'cd \"$0\" && sync-diag step s --timeout 2m -- echo it' ";
+    shell("mkdir a b; " + job + "a");
+
+    assertThat(shell(job + "b").out()).isEqualTo("it\n");
+    assertThat(shell("cd b; " + job + "../a").err()).contains("another directory");
+  }
+
+  @Test
+  void aStageUnderExecKnowsThatNoOneHasNamedTheStore() throws Exception {
+    String job = "sync-diag exec me -- sync-diag step s --timeout 2m -- echo it";
+    shell("mkdir b; " + job);
+
+    assertThat(shell("cd b; " + job).err()).contains("another directory");
+  }
+
+  @Test
+  void ofTwoParallelCallsWithDifferentEnvironments_oneStops() throws Exception {
+    Files.writeString(
+        directory.resolve("job.sh"),
+        """
+        for m in small large; do
+          MODEL=$m sync-diag step s --timeout 2m -- sh -c 'sleep 2; echo $MODEL' >$m.txt &
+        done
+        wait
+        """);
+
+    Ran ran = shell("sync-diag resume -- sh job.sh; grep . small.txt large.txt");
+
+    assertThat(ran.out()).isIn("small.txt:small\n", "large.txt:large\n");
+  }
+}
