@@ -537,6 +537,8 @@ public final class Agent implements AutoCloseable {
      * {@code io.agentsync} and {@code tools.jackson.databind}.
      *
      * @param type the class of every agent's payload, such as a record
+     * @throws InvalidRequestException if the value would not arrive whole, for example because it
+     *     is of a subclass that would be read as {@code type}
      * @throws SyncFailedException if the wait fails
      * @throws AgentSyncException if a payload cannot be converted to {@code type}
      * @throws InterruptedException if the thread is interrupted, which withdraws the arrival
@@ -544,7 +546,10 @@ public final class Agent implements AutoCloseable {
     public <T> Map<String, T> exchange(T value, Class<T> type) throws InterruptedException {
       Arguments.require("type", type);
       // An untyped NaN would be refused, but the typed read below converts its name back.
-      SyncResult result = bring(Payloads.isNonFinite(value) ? value.toString() : value).meet();
+      Object sent = Payloads.isNonFinite(value) ? value.toString() : value;
+      bring(sent);
+      prepare(() -> agent.barriers.written(agent.name, sent, type)).ifPresent(this::bring);
+      SyncResult result = meet();
       Map<String, T> values = new TreeMap<>();
       for (String from : result.payloads().keySet()) {
         result.payload(from, type).ifPresent(payload -> values.put(from, payload));

@@ -168,7 +168,8 @@ public final class SyncJob implements AutoCloseable {
    *
    * @param stepId names the step, which is a {@link FanOut} with one input
    * @param input everything that the result depends on; it is compared by its contents
-   * @param type the class of the result, which is stored as JSON
+   * @param type the class of the result, which is stored as JSON. If that would lose a field or a
+   *     subclass, the step fails: before the work, if the class shows it.
    * @param timeout the time after which the work is interrupted, and the step fails
    * @return the result, which is null only if the type is {@code Void} or {@code Object}
    * @throws io.agentsync.model.GatherFailedException if the work has failed or timed out, or the
@@ -226,7 +227,8 @@ public final class SyncJob implements AutoCloseable {
    *
    * @param gatherId names this step of the job. In a loop, put the round into the ID.
    * @param inputs up to 15,000 objects of any kind, including duplicates and null
-   * @param type the class of the results, which are stored as JSON
+   * @param type the class of the results, which are stored as JSON. If that would lose a field or a
+   *     subclass, the worker fails: before its work, if the class shows it.
    */
   public <I extends @Nullable Object, T> FanOut<I, T> fanOut(
       String gatherId,

@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Results are stored as plain JSON, so {@code sync-diag} and leads in other languages can read
- * them. The mapper is not used for the payloads of sync points, or to recognize inputs.
- * Implementations must be thread-safe.
+ * them. The mapper is not used for the payloads of sync points, or to recognize inputs. Unlike the
+ * built-in mapper, it may leave out fields, unless it writes none at all. Implementations must be
+ * thread-safe.
  */
 public interface ResultMapper {
 

@@ -233,7 +233,9 @@ public final class SyncOptions {
      * fails. The value is stored as JSON, and the whole arrival record must fit in 256 KiB.
      *
      * @param value a value that can be written as JSON. JDK values, enums and records always work.
-     *     Other classes require {@code jackson-annotations} 2.21 or later.
+     *     Other classes require {@code jackson-annotations} 2.21 or later. The arrival is refused
+     *     if a field would be lost that is neither {@code transient} nor annotated with {@code
+     *     JsonIgnore}.
      */
     public Builder payload(Object value) {
       // After status(FAILED), the value is often an exception's message, which can be null.

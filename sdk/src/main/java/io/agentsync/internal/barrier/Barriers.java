@@ -1,5 +1,6 @@
 package io.agentsync.internal.barrier;
 
+import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.diagnosis.text.OldArrivals;
 import io.agentsync.internal.follow.KeptRounds;
 import io.agentsync.internal.follow.SignsOfLifeReader;
@@ -21,6 +22,7 @@ import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.UnknownSyncPointException;
+import io.agentsync.model.text.StoredPayload;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.util.List;
@@ -151,6 +153,11 @@ public final class Barriers {
       context.arrivals().rejectIfInvalid(syncId, agent, e);
       throw e;
     }
+  }
+
+  /** Writes a payload that will be read as a type, or refuses it. Empty stands for no payload. */
+  public Optional<StoredPayload> written(String agent, Object payload, Class<?> type) {
+    return SyncRecordCodec.payload(agent, payload, type);
   }
 
   /**

@@ -2,22 +2,30 @@ package io.agentsync.internal.codec;
 
 import io.agentsync.model.text.Phrases;
 import java.lang.annotation.Annotation;
-import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.Executable;
-import java.util.Arrays;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
 
-/** Warns once for each class that has annotations of Jackson 2 that the mapper ignores. */
+/**
+ * Finds the annotations of Jackson 2 that the mapper ignores although they make a difference. The
+ * SDK does not depend on that library, so it knows them only by name.
+ */
 final class Jackson2Annotations {
 
-  private static final String OLD = "com.fasterxml.jackson.databind.annotation.";
+  private static final String JACKSON_2 = "com.fasterxml.jackson.";
+  private static final String OLD = JACKSON_2 + "databind.annotation.";
   private static final String NEW = "tools.jackson.databind.annotation.";
 
   private static final ClassValue<AtomicBoolean> CHECKED =
@@ -30,55 +38,138 @@ final class Jackson2Annotations {
 
   private Jackson2Annotations() {}
 
-  static void warnAbout(Class<?> type) {
+  static UnusableValueException refusal(Class<?> type, String annotation) {
+    return UnusableValueException.ofType(
+        "%s has Jackson 2's %s, which would be ignored, because agent-sync uses Jackson 3. Add the same annotation from tools.jackson.databind.annotation, or copy the converted data into a record. To leave out a field, annotate it with @JsonIgnore, or make it transient and remove its getter"
+            .formatted(type.getName(), annotation));
+  }
+
+  /** Returns an annotation of a class that would change its JSON. */
+  static Optional<String> changingJson(BeanDescription bean) {
+    return ignored(
+            bean.getClassInfo(), it -> changesJson(it, bean.getType()) || changesNames(it, bean))
+        .findFirst();
+  }
+
+  /** Returns an annotation of a field or a getter that would change its JSON. */
+  static Optional<String> changingJson(AnnotatedMember member) {
+    return ignored(member, it -> changesJson(it, member.getType())).findFirst();
+  }
+
+  /**
+   * Warns once if a class may misread JSON that was written for Jackson 2, by a script for example.
+   * Reading cannot refuse the class, because it does read correctly what the mapper has written.
+   */
+  static void warnOfReading(BeanDescription.Supplier described) {
+    Class<?> type = described.getBeanClass();
     if (LostFields.isOfJdk(type) || CHECKED.get(type).getAndSet(true)) {
       return;
     }
-    Set<String> ignored = new TreeSet<>();
-    elements(type).flatMap(Jackson2Annotations::ignoredOn).forEach(ignored::add);
-    if (!ignored.isEmpty()) {
+    BeanDescription bean = described.get();
+    Set<String> found = new TreeSet<>();
+    ignored(bean.getClassInfo(), it -> changesReading(it) || changesNames(it, bean))
+        .forEach(found::add);
+    for (BeanPropertyDefinition property : bean.findProperties()) {
+      Stream.ofNullable(property.getMutator())
+          .flatMap(member -> ignored(member, Jackson2Annotations::changesReading))
+          .forEach(found::add);
+    }
+    if (!found.isEmpty()) {
       LoggerFactory.getLogger(Jackson2Annotations.class)
           .warn(
-              "Ignoring Jackson 2's {} in {}, because payloads and results use Jackson 3. Use the annotations in tools.jackson.databind.annotation, or convert the object with your own mapper's valueToTree and treeToValue.",
-              Phrases.and(ignored),
-              type.getName());
+              "Reading a payload or result as {} ignores Jackson 2's {}, because agent-sync uses Jackson 3. Use the annotations in tools.jackson.databind.annotation, or read a JsonNode and convert it with your own mapper's treeToValue.",
+              type.getName(),
+              Phrases.and(found));
     }
   }
 
   /** An element that has both versions of an annotation loses nothing. */
-  private static Stream<String> ignoredOn(AnnotatedElement element) {
-    List<String> names =
-        annotations(element)
-            .flatMap(bundle -> Stream.concat(Stream.of(bundle), annotations(bundle)))
-            .map(Class::getName)
-            .toList();
-    return names.stream()
-        .filter(name -> name.startsWith(OLD))
-        .map(name -> name.substring(OLD.length()))
-        .filter(name -> !names.contains(NEW + name))
-        .map(name -> "@" + name);
+  private static Stream<String> ignored(Annotated element, Predicate<Annotation> matters) {
+    List<String> names = element.annotations().map(it -> it.annotationType().getName()).toList();
+    return element
+        .annotations()
+        .filter(it -> it.annotationType().getName().startsWith(OLD))
+        .filter(it -> !names.contains(NEW + nameOf(it)) && matters.test(it))
+        .map(it -> "@" + nameOf(it));
   }
 
-  private static Stream<Class<?>> annotations(AnnotatedElement element) {
-    return Arrays.stream(element.getDeclaredAnnotations()).map(Annotation::annotationType);
+  private static boolean changesJson(Annotation annotation, JavaType type) {
+    return switch (nameOf(annotation)) {
+      case "JsonAppend" -> true;
+      case "JsonSerialize" -> {
+        Class<?> own = type.getRawClass();
+        Class<?> content =
+            type.getContentType() == null ? own : type.getContentType().getRawClass();
+        yield given(annotation, "using").anyMatch(it -> !writesAsUsual(it, own))
+            || given(annotation, "contentUsing").anyMatch(it -> !writesAsUsual(it, content))
+            || given(annotation, "as").anyMatch(it -> hidesFields(it, own))
+            || given(annotation, "contentAs").anyMatch(it -> hidesFields(it, content))
+            || has(annotation, "keyUsing", "nullsUsing", "converter", "contentConverter");
+      }
+      default -> false;
+    };
   }
 
-  /** Returns a type and its supertypes, with their members and parameters. */
-  private static Stream<AnnotatedElement> elements(@Nullable Class<?> type) {
-    if (type == null || LostFields.isOfJdk(type)) {
+  private static boolean changesReading(Annotation annotation) {
+    return nameOf(annotation).equals("JsonDeserialize")
+        && has(annotation, "using", "contentUsing", "keyUsing", "converter", "contentConverter");
+  }
+
+  private static boolean changesNames(Annotation annotation, BeanDescription bean) {
+    return switch (nameOf(annotation)) {
+      case "EnumNaming", "JsonTypeIdResolver", "JsonTypeResolver" -> true;
+      case "JsonNaming" ->
+          given(annotation, "value")
+              .anyMatch(
+                  strategy ->
+                      bean.findProperties().stream()
+                          .anyMatch(it -> !it.isExplicitlyNamed() && renames(strategy, it)));
+      default -> false;
+    };
+  }
+
+  /** The mapper writes times in the same way without being told, and some types as text. */
+  private static boolean writesAsUsual(Class<?> serializer, Class<?> type) {
+    return serializer.getName().startsWith(JACKSON_2 + "datatype.jsr310.ser.")
+        || (serializer.getName().equals(JACKSON_2 + "databind.ser.std.ToStringSerializer")
+            && ValueWriter.writesByToString(type));
+  }
+
+  private static boolean hidesFields(Class<?> writtenAs, Class<?> type) {
+    return !type.isAssignableFrom(writtenAs)
+        && !(LostFields.isOfJdk(writtenAs) && Modifier.isAbstract(writtenAs.getModifiers()));
+  }
+
+  private static boolean renames(Class<?> strategy, BeanPropertyDefinition property) {
+    try {
+      Object name =
+          strategy
+              .getMethod("translate", String.class)
+              .invoke(strategy.getConstructor().newInstance(), property.getName());
+      return !property.getName().equals(name);
+    } catch (ReflectiveOperationException ownStrategy) {
+      return true;
+    }
+  }
+
+  private static boolean has(Annotation annotation, String... attributes) {
+    return Stream.of(attributes).anyMatch(it -> given(annotation, it).findAny().isPresent());
+  }
+
+  /** Returns the class that an attribute names, unless that is its default. */
+  private static Stream<Class<?>> given(Annotation annotation, String attribute) {
+    try {
+      Method method = annotation.annotationType().getMethod(attribute);
+      return method.invoke(annotation) instanceof Class<?> type
+              && !type.equals(method.getDefaultValue())
+          ? Stream.of(type)
+          : Stream.empty();
+    } catch (ReflectiveOperationException olderVersion) {
       return Stream.empty();
     }
-    return Stream.<Stream<? extends AnnotatedElement>>of(
-            Stream.of(type),
-            Stream.of(type.getDeclaredFields()),
-            Stream.of(type.getDeclaredMethods()).flatMap(Jackson2Annotations::withParameters),
-            Stream.of(type.getDeclaredConstructors()).flatMap(Jackson2Annotations::withParameters),
-            Stream.of(type.getInterfaces()).flatMap(Jackson2Annotations::elements),
-            elements(type.getSuperclass()))
-        .flatMap(Function.identity());
   }
 
-  private static Stream<AnnotatedElement> withParameters(Executable member) {
-    return Stream.concat(Stream.of(member), Stream.of(member.getParameters()));
+  private static String nameOf(Annotation annotation) {
+    return annotation.annotationType().getSimpleName();
   }
 }

@@ -16,7 +16,7 @@ import tools.jackson.databind.module.SimpleDeserializers;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.module.SimpleSerializers;
 
-/** Makes the mapper use {@link Jackson2Trees}, and warn about {@link Jackson2Annotations}. */
+/** Makes the mapper use {@link Jackson2Trees}, and look for {@link Jackson2Annotations}. */
 final class Jackson2Module {
 
   private Jackson2Module() {}
@@ -37,11 +37,7 @@ final class Jackson2Module {
         JavaType type,
         BeanDescription.Supplier description,
         JsonFormat.Value format) {
-      if (Jackson2Trees.isNode(type.getRawClass())) {
-        return new NodeWriter();
-      }
-      Jackson2Annotations.warnAbout(type.getRawClass());
-      return null;
+      return Jackson2Trees.isNode(type.getRawClass()) ? new NodeWriter() : null;
     }
   }
 
@@ -54,14 +50,14 @@ final class Jackson2Module {
       if (Jackson2Trees.isNode(type.getRawClass())) {
         return new NodeReader(type.getRawClass());
       }
-      Jackson2Annotations.warnAbout(type.getRawClass());
+      Jackson2Annotations.warnOfReading(description);
       return null;
     }
 
     @Override
     public @Nullable ValueDeserializer<?> findEnumDeserializer(
         JavaType type, DeserializationConfig config, BeanDescription.Supplier description) {
-      Jackson2Annotations.warnAbout(type.getRawClass());
+      Jackson2Annotations.warnOfReading(description);
       return null;
     }
   }

@@ -3,86 +3,101 @@ package io.agentsync.internal.codec;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonIgnoreType;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.agentsync.model.text.Phrases;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.LoggerFactory;
 import tools.jackson.databind.AnnotationIntrospector;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.introspect.AnnotatedMember;
-import tools.jackson.databind.ser.BeanPropertyWriter;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
 
-/**
- * Warns once for each class whose fields the mapper does not all write. Such a class is not
- * refused, because the fields may be caches. {@link SkippedFields} covers what reading loses.
- */
+/** Decides which fields of a class have to arrive, and words the refusal if some would not. */
 final class LostFields {
+
+  /** Why a field would be lost. */
+  enum Reason {
+    NO_GETTER("without a getter", "add public getters whose names start with \"get\""),
+    NO_SETTER("that Jackson cannot set", "add setters or a constructor with @JsonCreator"),
+    BESIDE_ELEMENTS(
+        "outside its elements", "keep the elements in a field instead of extending a collection");
+
+    private final String words;
+    private final String remedy;
+
+    Reason(String words, String remedy) {
+      this.words = words;
+      this.remedy = remedy;
+    }
+
+    UnusableValueException of(Class<?> type, List<String> fields) {
+      return UnusableValueException.ofType(
+          "%s has %s %s, so %s would be lost. Use a record, or %s. To leave out a field, make it transient or annotate it with @JsonIgnore"
+              .formatted(
+                  type.getName(),
+                  fields.size() == 1 ? "a field" : "fields",
+                  words,
+                  Phrases.and(fields.stream().map(it -> '"' + it + '"').toList()),
+                  remedy));
+    }
+  }
 
   /** What the names of one field and its accessors differ in, as in mName, name_ and getName. */
   private static final Pattern DECORATION = Pattern.compile("^_*(?:get|set|is|m)(?=[A-Z_])|[-_]");
 
-  private static final ClassValue<AtomicBoolean> WARNED =
-      new ClassValue<>() {
-        @Override
-        protected AtomicBoolean computeValue(Class<?> type) {
-          return new AtomicBoolean();
-        }
-      };
-
   private LostFields() {}
 
-  static void warnAbout(
-      SerializationConfig config, BeanDescription bean, List<BeanPropertyWriter> written) {
-    Class<?> type = bean.getBeanClass();
+  /** Returns the fields of a class that no annotation leaves out. */
+  static List<Field> expected(SerializationConfig config, BeanDescription bean) {
     AnnotatedClass annotated = bean.getClassInfo();
-    Set<String> settled = new HashSet<>();
-    for (BeanPropertyWriter property : written) {
-      settled.add(stem(property.getName()));
-      settled.add(stem(property.getMember().getName()));
-    }
-    JsonIgnoreProperties.Value ignored = config.getDefaultPropertyIgnorals(type, annotated);
-    if (ignored != null) {
-      ignored.getIgnored().forEach(name -> settled.add(stem(name)));
-    }
+    Predicate<String> included = included(config, annotated);
+    Set<String> leftOut = new HashSet<>();
     for (Iterable<? extends AnnotatedMember> members :
         List.of(annotated.fields(), annotated.memberMethods())) {
       for (AnnotatedMember member : members) {
         if (isLeftOut(config, member)) {
-          settled.add(stem(member.getName()));
+          leftOut.add(stem(member.getName()));
         }
       }
     }
-    List<String> lost =
-        fieldsOf(type)
-            .filter(field -> !isOfJdk(field.getDeclaringClass()))
-            .filter(field -> !field.getType().isAnnotationPresent(JsonIgnoreType.class))
-            .filter(
-                field ->
-                    bean.findAnyGetter() == null || !Map.class.isAssignableFrom(field.getType()))
-            .map(Field::getName)
-            .filter(name -> !settled.contains(stem(name)))
-            .toList();
-    if (!lost.isEmpty() && !WARNED.get(type).getAndSet(true)) {
-      LoggerFactory.getLogger(LostFields.class)
-          .warn(
-              "Payloads and results of the type {} lose the fields that have no getter: {}. Add public getters whose names start with \"get\", or use a record. If a field need not be sent, make it transient.",
-              type.getName(),
-              String.join(", ", lost));
+    Set<String> kept = new HashSet<>();
+    for (BeanPropertyDefinition property : bean.findProperties()) {
+      (included.test(property.getName()) ? kept : leftOut).add(stem(property.getInternalName()));
     }
+    return fieldsOf(bean.getBeanClass())
+        .filter(field -> !leftOut.contains(stem(field.getName())))
+        .filter(field -> kept.contains(stem(field.getName())) || included.test(field.getName()))
+        .filter(field -> !isIgnoredType(field.getType()))
+        .toList();
   }
 
-  /** Returns whether an annotation says that a member is not to be written. */
+  /** Returns which names the annotations on a class or a property let through. */
+  static Predicate<String> included(SerializationConfig config, Annotated annotated) {
+    AnnotationIntrospector annotations = config.getAnnotationIntrospector();
+    JsonIgnoreProperties.Value ignored = annotations.findPropertyIgnoralByName(config, annotated);
+    Set<String> without = stems(ignored.findIgnoredForSerialization());
+    Set<String> listed = annotations.findPropertyInclusionByName(config, annotated).getIncluded();
+    Set<String> only = listed == null ? null : stems(listed);
+    return name -> !without.contains(stem(name)) && (only == null || only.contains(stem(name)));
+  }
+
+  private static Set<String> stems(Set<String> names) {
+    return names.stream().map(LostFields::stem).collect(Collectors.toSet());
+  }
+
+  /** Returns whether an annotation says that a member is not to be written as a field. */
   private static boolean isLeftOut(SerializationConfig config, AnnotatedMember member) {
     AnnotationIntrospector annotations = config.getAnnotationIntrospector();
     AnnotationIntrospector.ReferenceProperty reference =
@@ -90,15 +105,34 @@ final class LostFields {
     return annotations.hasIgnoreMarker(config, member)
         || annotations.findPropertyAccess(config, member) == JsonProperty.Access.WRITE_ONLY
         || annotations.findInjectableValue(config, member) != null
+        || Boolean.TRUE.equals(annotations.isTypeId(config, member))
         || (reference != null && reference.isBackReference());
   }
 
-  /** Returns the fields that hold the state of an object. */
+  private static boolean isIgnoredType(Class<?> type) {
+    JsonIgnoreType ignored = type.getAnnotation(JsonIgnoreType.class);
+    if (ignored != null) {
+      return ignored.value();
+    }
+    return Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+        .anyMatch(LostFields::isIgnoredType);
+  }
+
+  /** Returns the fields that hold the state of an object, without those that a tool has added. */
   static Stream<Field> fieldsOf(Class<?> type) {
     return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+        .filter(each -> !isGenerated(each))
         .flatMap(each -> Arrays.stream(each.getDeclaredFields()))
-        .filter(field -> !field.isSynthetic())
+        .filter(field -> !field.isSynthetic() && !field.getName().contains("$"))
         .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0);
+  }
+
+  /** Returns whether a class is a proxy or a mock, such as {@code Order$HibernateProxy$x7}. */
+  static boolean isGenerated(Class<?> type) {
+    Class<?> parent = type.getSuperclass();
+    return parent != null
+        && type.getName().startsWith(parent.getName() + "$")
+        && type.getEnclosingClass() == null;
   }
 
   /** Returns the part of a name that a field and its accessors have in common. */

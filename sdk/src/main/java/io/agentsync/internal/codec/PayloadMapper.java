@@ -4,6 +4,7 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.text.Payloads;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -63,7 +64,7 @@ final class PayloadMapper {
             .build();
   }
 
-  /** Refuses objects of which nothing would arrive, and warns if only a part would. */
+  /** Refuses objects of which nothing would arrive. {@link LossCheck} covers the others. */
   private static final class HiddenFieldsCheck extends ValueSerializerModifier {
     private static final long serialVersionUID = 1L;
 
@@ -77,19 +78,34 @@ final class PayloadMapper {
       if (visible.isEmpty() && type.isSynthetic()) {
         throw new UnusableValueException("a lambda is not a value. Call it, and pass its result");
       }
-      if (visible.isEmpty()
-          && described.get().findAnyGetter() == null
-          && LostFields.fieldsOf(type).findAny().isPresent()) {
-        throw UnusableValueException.ofType(
-            "%s has no getters, so its fields would be lost. Add getters, or copy its data into a record"
-                .formatted(type.getName()));
+      if (visible.isEmpty() && described.get().findAnyGetter() == null) {
+        List<Field> lost = LostFields.expected(config, described.get());
+        if (!lost.isEmpty()) {
+          throw LostFields.Reason.NO_GETTER.of(type, lost.stream().map(Field::getName).toList());
+        }
       }
-      LostFields.warnAbout(config, described.get(), visible);
       return visible;
     }
   }
 
   private PayloadMapper() {}
+
+  /** Returns the mapper, or throws a {@link LinkageError} if the annotations are too old for it. */
+  static JsonMapper get() {
+    return Lazy.MAPPER;
+  }
+
+  /** Returns what a reader would get for a value, or empty if writing or reading it would fail. */
+  static Optional<Object> copy(Object value, Type type) {
+    try {
+      Object json = PayloadWriter.withoutLimit(value).orElseThrow().parse();
+      UnrelatedObjects.refuseWithin(type, json, PayloadMapper::get);
+      return Optional.ofNullable(
+          MissingPrimitives.watch(() -> SkippedFields.convertQuietly(get(), json, type)));
+    } catch (RuntimeException | LinkageError e) {
+      return Optional.empty();
+    }
+  }
 
   static void write(JsonGenerator out, Object value) {
     DeferredValue.refuse(value.getClass());
@@ -112,7 +128,7 @@ final class PayloadMapper {
   /** Like {@link #read}, for a type that may be generic. */
   static Object convert(Type type, Object payload, String what) {
     try {
-      UnrelatedObjects.refuseWithin(type, payload, () -> Lazy.MAPPER);
+      UnrelatedObjects.refuseWithin(type, payload, PayloadMapper::get);
       return convertWithOrWithoutMapper(type, payload);
     } catch (UnusableValueException e) {
       throw new AgentSyncException(
@@ -121,7 +137,9 @@ final class PayloadMapper {
       throw new AgentSyncException(
           "%s cannot be read as %s: %s."
               .formatted(
-                  what, type.getTypeName(), PayloadErrors.ofReading(e, payload, () -> Lazy.MAPPER)),
+                  what,
+                  type.getTypeName(),
+                  PayloadErrors.ofReading(e, payload, PayloadMapper::get)),
           e);
     }
   }

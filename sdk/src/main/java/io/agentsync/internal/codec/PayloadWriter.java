@@ -7,6 +7,7 @@ import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.StoredPayload;
+import java.lang.reflect.Type;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.Map;
@@ -35,13 +36,29 @@ final class PayloadWriter {
    */
   static Optional<StoredPayload> throughJson(String agent, Object payload) {
     try {
-      return normalized(agent, payload);
+      Optional<StoredPayload> written = normalized(agent, payload);
+      LossCheck.ofValue(payload);
+      return written;
     } catch (UnusableValueException e) {
       throw e.ofPayload(agent);
     }
   }
 
-  /** Does the same, but leaves it to the caller to report an {@link UnusableValueException}. */
+  /** Does the same for a payload that will be read as a type. */
+  static Optional<StoredPayload> throughJson(String agent, Object payload, Type type) {
+    try {
+      Optional<StoredPayload> written = normalized(agent, payload);
+      LossCheck.ofValue(payload, type);
+      return written;
+    } catch (UnusableValueException e) {
+      throw e.ofPayload(agent);
+    }
+  }
+
+  /**
+   * Writes a value and reads it back, but leaves it to the caller to apply the {@link LossCheck},
+   * and to report an {@link UnusableValueException}.
+   */
   static Optional<StoredPayload> normalized(String agent, Object payload) {
     byte[] record = write(payload);
     if (record.length > Json.LONGEST) {
@@ -109,6 +126,8 @@ final class PayloadWriter {
       } else if (write(payload).length - ENVELOPE > LONGEST_OF_FAILURE) {
         reason = "The payload of agent %s was omitted because it is too large.".formatted(agent);
       } else {
+        // A failure is read by people, so it is enough that its JSON is complete.
+        LossCheck.ofValue(payload, Object.class);
         return normalized(agent, payload);
       }
     } catch (UnusableValueException e) {

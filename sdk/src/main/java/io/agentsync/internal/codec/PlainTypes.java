@@ -1,18 +1,23 @@
 package io.agentsync.internal.codec;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Determines which enums and records {@link ValueWriter} can write. Types with annotations of the
- * JSON library, and records with further getters, need the library's mapper.
+ * Determines which enums, records and collections {@link ValueWriter} can write. Types with
+ * annotations of the JSON library, and records with further getters, need the library's mapper.
  */
 final class PlainTypes {
 
@@ -20,7 +25,10 @@ final class PlainTypes {
       new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
-          return !isAnnotated(type)
+          if (isContainer(type)) {
+            return !isAnnotated(type, PlainTypes::changesCollection);
+          }
+          return !isAnnotated(type, any -> true)
               && DeferredValue.of(type).isEmpty()
               && (!type.isRecord() || isReadByComponentsAlone(type));
         }
@@ -37,28 +45,43 @@ final class PlainTypes {
     return Arrays.stream(type.getDeclaredConstructors())
         .flatMap(
             it -> Stream.<AnnotatedElement>concat(Stream.of(it), Arrays.stream(it.getParameters())))
-        .flatMap(element -> Arrays.stream(element.getAnnotations()))
-        .anyMatch(PlainTypes::isOfLibrary);
+        .anyMatch(element -> ofLibrary(element).findAny().isPresent());
   }
 
-  private static boolean isAnnotated(Class<?> type) {
+  private static boolean isAnnotated(@Nullable Class<?> type, Predicate<Annotation> matters) {
+    if (type == null || LostFields.isOfJdk(type)) {
+      return false;
+    }
     Stream<AnnotatedElement> members =
         Stream.concat(
             Arrays.stream(type.getDeclaredFields()), Arrays.stream(type.getDeclaredMethods()));
-    return Stream.concat(Stream.of(type), members)
-            .flatMap(element -> Arrays.stream(element.getAnnotations()))
-            .anyMatch(PlainTypes::isOfLibrary)
-        || Arrays.stream(type.getInterfaces()).anyMatch(PlainTypes::isAnnotated);
+    return Stream.concat(Stream.of(type), members).flatMap(PlainTypes::ofLibrary).anyMatch(matters)
+        || Arrays.stream(type.getInterfaces()).anyMatch(it -> isAnnotated(it, matters))
+        || isAnnotated(type.getSuperclass(), matters);
   }
 
-  /** Returns true also for an annotation that bundles some of the library. */
-  private static boolean isOfLibrary(Annotation annotation) {
-    Class<? extends Annotation> type = annotation.annotationType();
-    return Stream.concat(
-            Stream.of(type), Arrays.stream(type.getAnnotations()).map(Annotation::annotationType))
-        .map(Class::getName)
-        .anyMatch(
-            name -> name.startsWith("com.fasterxml.jackson.") || name.startsWith("tools.jackson."));
+  /** Returns the library's annotations on an element, including those in a bundle. */
+  private static Stream<Annotation> ofLibrary(AnnotatedElement element) {
+    return Arrays.stream(element.getAnnotations())
+        .flatMap(
+            it -> Stream.concat(Stream.of(it), Stream.of(it.annotationType().getAnnotations())))
+        .filter(
+            it ->
+                it.annotationType().getName().startsWith("com.fasterxml.jackson.")
+                    || it.annotationType().getName().startsWith("tools.jackson."));
+  }
+
+  private static boolean changesCollection(Annotation annotation) {
+    return switch (annotation.annotationType().getSimpleName()) {
+      case "JsonSerialize", "JsonValue", "JsonFormat", "JsonIncludeProperties" -> true;
+      case "JsonIgnoreProperties" ->
+          annotation instanceof JsonIgnoreProperties ignored && ignored.value().length > 0;
+      default -> false;
+    };
+  }
+
+  static boolean isContainer(Class<?> type) {
+    return Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
   }
 
   private static boolean isReadByComponentsAlone(Class<?> type) {

@@ -6,9 +6,11 @@ import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.StoredPayload;
 import io.agentsync.model.text.Throwables;
 import java.lang.reflect.Field;
+import java.lang.reflect.Type;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +46,27 @@ public record ResultWriter(Optional<ResultMapper> mapper, boolean large) {
    * @throws InvalidRequestException if it is too large
    */
   public Optional<StoredPayload> write(String worker, @Nullable Object result) {
+    return write(worker, result, LossCheck::ofValue);
+  }
+
+  /** Like the other form, for a result that will be read as a type. */
+  public Optional<StoredPayload> write(String worker, @Nullable Object result, Type type) {
+    return write(worker, result, value -> LossCheck.ofValue(value, type));
+  }
+
+  /**
+   * Checks a type before any work is done for it.
+   *
+   * @throws UnusableValueException if its results would not arrive whole
+   */
+  public void requireUsable(Type type) {
+    if (mapper.isEmpty()) {
+      LossCheck.ofType(type);
+    }
+  }
+
+  private Optional<StoredPayload> write(
+      String worker, @Nullable Object result, Consumer<Object> lossCheck) {
     if (result == null || Optional.empty().equals(result)) {
       return Optional.empty();
     }
@@ -52,7 +75,12 @@ public record ResultWriter(Optional<ResultMapper> mapper, boolean large) {
     }
     // An untyped NaN would be refused, but a lead's typed read converts its name back.
     Object value = Payloads.isNonFinite(result) ? String.valueOf(result) : result;
-    return normalized(worker, mapper.isEmpty() ? value : mapped(mapper.get(), value));
+    if (mapper.isPresent()) {
+      return normalized(worker, mapped(mapper.get(), value));
+    }
+    Optional<StoredPayload> written = normalized(worker, value);
+    lossCheck.accept(value);
+    return written;
   }
 
   private Optional<StoredPayload> normalized(String worker, Object value) {

@@ -26,6 +26,9 @@ import tools.jackson.databind.json.JsonMapper;
  * Warns once about the fields that reading loses: those that a class cannot set, and those that may
  * belong to a subclass. A record or a final class skips unknown fields silently, so that it can
  * evolve.
+ *
+ * <p>{@link LossCheck} refuses such a value if its sender knows the type that will be read. That
+ * leaves JSON from other classes, versions and languages, which a reader has to accept.
  */
 final class SkippedFields extends DeserializationProblemHandler {
 
@@ -52,6 +55,15 @@ final class SkippedFields extends DeserializationProblemHandler {
       Object value = mapper.convertValue(payload, mapper.constructType(type));
       SKIPPED.get().forEach((bean, names) -> warnAbout(mapper, bean, unchecked(bean, names)));
       return value;
+    } finally {
+      SKIPPED.remove();
+    }
+  }
+
+  /** Does the same for a trial, whose caller looks for what is lost. */
+  static Object convertQuietly(JsonMapper mapper, Object payload, Type type) {
+    try {
+      return mapper.convertValue(payload, mapper.constructType(type));
     } finally {
       SKIPPED.remove();
     }

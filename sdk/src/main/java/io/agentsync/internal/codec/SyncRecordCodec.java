@@ -116,6 +116,11 @@ public final class SyncRecordCodec {
     return PayloadWriter.throughJson(agent, value);
   }
 
+  /** Like the other form, for a payload that will be read as a type. */
+  public static Optional<StoredPayload> payload(String agent, Object value, Class<?> type) {
+    return PayloadWriter.throughJson(agent, value, type);
+  }
+
   /**
    * As {@link #payload}, but never refuses, since the failure has to be recorded in any case. Text
    * is truncated, and any other value that cannot be sent is replaced by the reason for that.

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.agentsync.model.text.ExactNumber;
 import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.StoredPayload;
+import io.agentsync.model.text.Throwables;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
@@ -35,6 +36,7 @@ import java.util.Base64;
 import java.util.Collection;
 import java.util.Currency;
 import java.util.Date;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +48,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,10 +84,12 @@ class ValueWriter {
         || value instanceof BigDecimal
         || (value instanceof Number && value.getClass().getClassLoader() == null)) {
       append(value.toString().getBytes(ISO_8859_1));
-    } else if (value instanceof Map<?, ?> fields) {
+    } else if (value instanceof Map<?, ?> fields && isPlain(value)) {
       writeMap(fields);
-    } else if (value instanceof Collection<?> values) {
+    } else if (value instanceof Collection<?> values && isPlain(value)) {
       writeAll(values);
+    } else if (value instanceof Stream<?> stream) {
+      writeStream(stream);
     } else if (value instanceof Optional<?> content) {
       write(content.orElse(null));
     } else if (value.getClass().isArray()) {
@@ -101,6 +106,16 @@ class ValueWriter {
         write(simplified);
       }
     }
+  }
+
+  /** A collection of the application may have annotations, such as a serializer that masks it. */
+  private static boolean isPlain(Object container) {
+    return LostFields.isOfJdk(container.getClass()) || PlainTypes.contain(container.getClass());
+  }
+
+  /** Returns whether every value of a type is written as its {@code toString}. */
+  static boolean writesByToString(Class<?> type) {
+    return type == String.class || JdkValues.BY_TO_STRING.contains(type);
   }
 
   final void writeText(String text) {
@@ -125,6 +140,18 @@ class ValueWriter {
       writeElement(index++, element);
     }
     end(']');
+  }
+
+  /** Writing uses up a stream, so its elements cannot be checked afterward like other values. */
+  private void writeStream(Stream<?> stream) {
+    List<?> elements;
+    try (stream) {
+      elements = stream.toList();
+    } catch (RuntimeException e) {
+      throw new UnusableValueException("the stream threw " + Throwables.inOneLine(e));
+    }
+    writeAll(elements);
+    LossCheck.ofValue(elements, Object.class);
   }
 
   private void writeMap(Map<?, ?> fields) {
@@ -183,7 +210,7 @@ class ValueWriter {
     end('}');
   }
 
-  private static @Nullable Object read(RecordComponent component, Record record) {
+  static @Nullable Object read(RecordComponent component, Record record) {
     try {
       component.getAccessor().setAccessible(true);
       return component.getAccessor().invoke(record);

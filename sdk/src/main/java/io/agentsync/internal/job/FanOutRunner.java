@@ -214,9 +214,9 @@ public final class FanOutRunner<T> {
         context
             .resultWriter()
             .allowingLarge(new ResultValues(context.store(), context.scope()).areOffered());
-    Matched matched = match(named, stored, writer, replaces);
-    Map<String, FanOutWork.Task> tasks = matched.tasks();
     ResultCheck results = new ResultCheck(context.scope().inLog(gatherId), type, writer, kind);
+    Matched matched = match(named, stored, writer, results, replaces);
+    Map<String, FanOutWork.Task> tasks = matched.tasks();
     if (stored.isFullWith(tasks.keySet())) {
       results.noteFull();
     }
@@ -285,7 +285,11 @@ public final class FanOutRunner<T> {
    * @param replaces whether changed inputs and unreadable results get a new attempt
    */
   private Matched match(
-      List<StoredNames.Input> named, StoredWorkers stored, ResultWriter writer, boolean replaces)
+      List<StoredNames.Input> named,
+      StoredWorkers stored,
+      ResultWriter writer,
+      ResultCheck check,
+      boolean replaces)
       throws InterruptedException {
     ReusableResults results =
         new ReusableResults(job.context.scope().inLog(gatherId), type, writer, stored.results());
@@ -297,7 +301,12 @@ public final class FanOutRunner<T> {
     Set<String> copied = new HashSet<>();
     for (StoredNames.Worker each : names.workersFor(named, replaces)) {
       int index = tasks.size();
-      FanOutWork.Block block = me -> worker.call(me, index);
+      FanOutWork.Block block =
+          me -> {
+            // Only work that really runs is refused, so stored results replay whatever their type.
+            check.beforeWork();
+            return worker.call(me, index);
+          };
       if (each.copies() != null) {
         StoredPayload result = results.of(each.copies());
         block = me -> result;

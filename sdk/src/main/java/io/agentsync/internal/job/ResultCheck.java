@@ -64,6 +64,19 @@ final class ResultCheck {
   }
 
   /**
+   * Keeps a worker from doing work whose result would be refused for its type.
+   *
+   * @throws AgentSyncException if the type is unusable
+   */
+  void beforeWork() {
+    try {
+      writer.requireUsable(type.type());
+    } catch (UnusableValueException e) {
+      throw counted(e.ofResult("The work was not started, because its result"));
+    }
+  }
+
+  /**
    * Returns a result as it is to be delivered.
    *
    * @throws AgentSyncException if the result is unusable
@@ -71,7 +84,7 @@ final class ResultCheck {
   @Nullable StoredPayload stored(String worker, @Nullable Object result) {
     StoredPayload stored;
     try {
-      stored = writer.write(worker, result).orElse(null);
+      stored = writer.write(worker, result, type.type()).orElse(null);
     } catch (UnusableValueException e) {
       throw counted(e.ofResult(WHAT));
     } catch (InvalidRequestException tooLarge) {

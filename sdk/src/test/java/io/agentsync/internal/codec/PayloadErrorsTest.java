@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
-import io.agentsync.internal.codec.LossyPayloads.Primitives;
+import io.agentsync.internal.codec.ForeignPayloads.Primitives;
 import io.agentsync.internal.codec.PayloadMapper.ValueReader;
 import io.agentsync.model.ResultType;
 import java.util.HashMap;

@@ -25,7 +25,7 @@ class PayloadWarningsTest {
                 "-Dslf4j.provider=" + PrintedWarnings.class.getName(),
                 "-cp",
                 System.getProperty("java.class.path"),
-                LossyPayloads.class.getName())
+                ForeignPayloads.class.getName())
             .redirectErrorStream(true)
             .start();
     String output = new String(program.getInputStream().readAllBytes(), UTF_8);
@@ -33,32 +33,23 @@ class PayloadWarningsTest {
     warnings = output.lines().filter(line -> line.startsWith("WARN")).toList();
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {"Answer | text, score", "Box | weight", "Vehicle | load", "Basket | items"})
-  void oneWarningNamesTheFieldsThatAClassLoses(String type, String fields) {
-    assertThat(about(type)).singleElement().asString().contains(": " + fields + ". ");
+  @Test
+  void oneWarningNamesTheFieldsThatAClassCannotSet() {
+    assertThat(about("Basket")).singleElement().asString().contains(": items. ");
   }
 
   @Test
-  void eachSubclassThatIsReadAsItsBaseClassGetsAWarning() {
+  void eachFieldThatMayBelongToASubclassGetsAWarning() {
     assertThat(about("Animal"))
         .satisfiesExactly(
-            dog -> assertThat(dog).contains(": breed, tricks. "),
+            dog -> assertThat(dog).contains(": breed. "),
             cat -> assertThat(cat).contains(": lives. "));
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "Named, @JsonNaming",
-    "OnlyRead, @JsonNaming",
-    "Converted, @JsonDeserialize and @JsonSerialize",
-    "Inheriting, @JsonNaming",
-    "Level, @JsonSerialize"
-  })
+  @CsvSource({"OnlyRead, @JsonNaming", "Converted, @JsonDeserialize"})
   void oneWarningNamesTheIgnoredAnnotationsOfJackson2(String type, String annotations) {
-    assertThat(about(type)).singleElement().asString().contains("'s " + annotations + " in ");
+    assertThat(about(type)).singleElement().asString().contains("'s " + annotations + ", ");
   }
 
   @ParameterizedTest
