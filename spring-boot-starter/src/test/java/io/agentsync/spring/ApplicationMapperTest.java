@@ -212,6 +212,29 @@ class ApplicationMapperTest {
     }
   }
 
+  record Counted(String text, TokenUsage usage) {}
+
+  /** Stands for a class such as {@code OpenAiTokenUsage}. */
+  static class ProviderUsage extends TokenUsage {
+    final int cached = 2;
+
+    ProviderUsage() {
+      super(3, null, 9);
+    }
+  }
+
+  @Test
+  void theBuiltInMapperCarriesTheCountsOfAProvidersTokenUsage() throws Exception {
+    assumeTrue(Applications.onBoot4(), "Spring Boot 3 has annotations that are too old.");
+    try (var context = Applications.of(Application.class).run()) {
+      AgentSynchronizer sync = context.getBean(AgentSynchronizer.class);
+
+      assertThat(
+              Applications.step(sync, Counted.class, () -> new Counted("a", new ProviderUsage())))
+          .isEqualTo(new Counted("a", new TokenUsage(3, null, 9)));
+    }
+  }
+
   /** Returns the name under which a result's only field is in the store. */
   private static Object storedField(ConfigurableApplicationContext context) throws Exception {
     try (SyncJob job = context.getBean(AgentSynchronizer.class).job()) {

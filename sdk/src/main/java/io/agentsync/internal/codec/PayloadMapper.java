@@ -59,6 +59,7 @@ final class PayloadMapper {
                 new SimpleModule("missing-primitives")
                     .setDeserializerModifier(new MissingPrimitives()))
             .addModule(Jackson2Module.create())
+            .addModule(TokenUsageModule.create())
             .addHandler(new SkippedFields())
             .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
             .build();
