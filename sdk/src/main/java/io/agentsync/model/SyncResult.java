@@ -123,8 +123,11 @@ public record SyncResult(
     }
     String what = "The payload of agent %s at %s".formatted(agent, syncId);
     PayloadReader reader = PayloadReader.get();
-    return Optional.ofNullable(
-        reader.receive(type, payload, what, it -> reader.read(type, Payloads.parse(it), what)));
+    Optional<T> value =
+        Optional.ofNullable(
+            reader.receive(type, payload, what, it -> reader.read(type, Payloads.parse(it), what)));
+    value.ifPresent(it -> reader.requireSentClasses(agent, payload, it, what));
+    return value;
   }
 
   /** Returns whether the outcome is {@code ABORTED} because the job was canceled. */

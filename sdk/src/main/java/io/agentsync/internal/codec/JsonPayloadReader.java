@@ -1,5 +1,6 @@
 package io.agentsync.internal.codec;
 
+import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.text.LoggerNames;
 import io.agentsync.model.text.PayloadReader;
 import io.agentsync.model.text.Payloads;
@@ -31,6 +32,17 @@ public final class JsonPayloadReader implements PayloadReader {
   @Override
   public <T> T receive(Type type, Object payload, String what, Function<Object, T> conversion) {
     return PrintedJson.read(type, payload, what, conversion);
+  }
+
+  @Override
+  public void requireSentClasses(String agent, Object payload, Object value, String what) {
+    try {
+      if (payload instanceof StoredPayload written) {
+        LossCheck.ofReceived(agent, written, value);
+      }
+    } catch (UnusableValueException e) {
+      throw new AgentSyncException("%s cannot be read: %s.".formatted(what, e.getMessage()));
+    }
   }
 
   @Override

@@ -3,6 +3,8 @@ package io.agentsync.internal.codec;
 import io.agentsync.internal.codec.ClassMapping.Doubt;
 import io.agentsync.internal.codec.ClassMapping.Property;
 import io.agentsync.internal.codec.LostFields.Reason;
+import io.agentsync.internal.codec.WrittenObjects.Bean;
+import io.agentsync.model.text.StoredPayload;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
@@ -106,61 +108,76 @@ final class LossCheck {
 
   /** Checks a value that has been written, and will be read as a type. */
   static void ofValue(Object value, Type type) {
-    List<WrittenObjects.Bean> beans = WrittenObjects.checked(value);
+    List<Bean> beans = WrittenObjects.checked(value);
     if (beans.stream().anyMatch(it -> it.isSubclass() || !it.doubts().isEmpty())) {
-      Set<Place> arrived = placesInCopy(value, type);
-      refuseBaseClasses(beans, arrived, "");
+      Set<Place> arrived = placesIn(PayloadMapper.copy(value, type));
+      refuseBaseClasses(subclassesAmong(beans), arrived, "");
       beans.forEach(it -> refuseLostFields(it, arrived.contains(Place.of(it))));
     }
   }
 
   /** Checks a value whose reader is unknown, assuming that each object is read as its own class. */
-  static void ofValue(Object value) {
-    List<WrittenObjects.Bean> beans = WrittenObjects.checked(value);
+  static void ofSent(String agent, Object value, StoredPayload written) {
+    List<Bean> beans = WrittenObjects.checked(value);
     Set<Object> owners = Collections.newSetFromMap(new IdentityHashMap<>());
-    for (WrittenObjects.Bean bean : beans) {
+    for (Bean bean : beans) {
       WrittenObjects.Owner owner = bean.owner();
       if (bean.isSubclass() && owner != null && owners.add(owner.value())) {
         refuseBaseClasses(
-            WrittenObjects.in(owner.value()),
-            placesInCopy(owner.value(), WrittenObjects.classOf(owner.value())),
+            subclassesAmong(WrittenObjects.in(owner.value())),
+            placesIn(PayloadMapper.copy(owner.value(), WrittenObjects.classOf(owner.value()))),
             owner.path());
       }
       refuseLostFields(bean, true);
     }
+    SentSubclasses.note(agent, written, subclassesAmong(beans));
   }
 
-  /** A class that occurs at a path. Elements have no index, because a set may change its order. */
-  private record Place(String path, Class<?> type) {
-    static Place of(WrittenObjects.Bean bean) {
-      return new Place(bean.path(), bean.type());
+  /** Completes {@link #ofSent} for a reader in the same process. */
+  static void ofReceived(String agent, StoredPayload written, Object read) {
+    List<Subclass> sent = SentSubclasses.in(agent, written);
+    if (!sent.isEmpty()) {
+      refuseBaseClasses(sent, placesIn(Optional.of(read)), "");
     }
   }
 
-  private static Set<Place> placesInCopy(Object value, Type type) {
-    return PayloadMapper.copy(value, type).map(WrittenObjects::in).orElse(List.of()).stream()
+  /** A class that occurs at a path. Elements have no index, because a set may change its order. */
+  record Place(String path, String type) {
+    static Place of(Bean bean) {
+      return new Place(bean.path(), bean.type().getName());
+    }
+  }
+
+  /** Holds only names, so that remembering it keeps no class loader alive. */
+  record Subclass(Place place, List<String> bases) {}
+
+  private static List<Subclass> subclassesAmong(List<Bean> beans) {
+    return beans.stream()
+        .filter(Bean::isSubclass)
+        .map(it -> new Subclass(Place.of(it), it.bases().stream().map(Class::getName).toList()))
+        .distinct()
+        .toList();
+  }
+
+  private static Set<Place> placesIn(Optional<Object> read) {
+    return read.map(WrittenObjects::in).orElse(List.of()).stream()
         .map(Place::of)
         .collect(Collectors.toSet());
   }
 
-  private static void refuseBaseClasses(
-      List<WrittenObjects.Bean> beans, Set<Place> arrived, String outer) {
-    for (WrittenObjects.Bean bean : beans) {
-      if (!arrived.contains(Place.of(bean))) {
-        for (Class<?> base : bean.bases()) {
-          if (arrived.contains(new Place(bean.path(), base))) {
-            throw UnusableValueException.ofType(readAsBase(bean.type().getName(), base))
-                .within(bean.path())
-                .within(outer);
-          }
+  private static void refuseBaseClasses(List<Subclass> sent, Set<Place> arrived, String outer) {
+    for (Subclass subclass : sent) {
+      Place place = subclass.place();
+      for (String base : subclass.bases()) {
+        if (!arrived.contains(place) && arrived.contains(new Place(place.path(), base))) {
+          throw UnusableValueException.ofType(
+                  "%s would be read as its base class %s. Use the subclass as the type, annotate the base class with @JsonTypeInfo and @JsonSubTypes, or copy the data into a record"
+                      .formatted(place.type(), base))
+              .within(place.path())
+              .within(outer);
         }
       }
     }
-  }
-
-  static String readAsBase(String subclass, Class<?> base) {
-    return "%s would be read as its base class %s. Use the subclass as the type, annotate the base class with @JsonTypeInfo and @JsonSubTypes, or copy the data into a record"
-        .formatted(subclass, base.getName());
   }
 
   /**
@@ -168,7 +185,7 @@ final class LossCheck {
    *
    * @param rebuilt whether the reader gets an object of the same class, if it can be read at all
    */
-  private static void refuseLostFields(WrittenObjects.Bean bean, boolean rebuilt) {
+  private static void refuseLostFields(Bean bean, boolean rebuilt) {
     if (bean.doubts().isEmpty()) {
       return;
     }

@@ -37,7 +37,7 @@ final class PayloadWriter {
   static Optional<StoredPayload> throughJson(String agent, Object payload) {
     try {
       Optional<StoredPayload> written = normalized(agent, payload);
-      LossCheck.ofValue(payload);
+      written.ifPresent(it -> LossCheck.ofSent(agent, payload, it));
       return written;
     } catch (UnusableValueException e) {
       throw e.ofPayload(agent);

@@ -10,7 +10,7 @@ import java.lang.reflect.Type;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,12 +46,12 @@ public record ResultWriter(Optional<ResultMapper> mapper, boolean large) {
    * @throws InvalidRequestException if it is too large
    */
   public Optional<StoredPayload> write(String worker, @Nullable Object result) {
-    return write(worker, result, LossCheck::ofValue);
+    return write(worker, result, (value, written) -> LossCheck.ofSent(worker, value, written));
   }
 
   /** Like the other form, for a result that will be read as a type. */
   public Optional<StoredPayload> write(String worker, @Nullable Object result, Type type) {
-    return write(worker, result, value -> LossCheck.ofValue(value, type));
+    return write(worker, result, (value, written) -> LossCheck.ofValue(value, type));
   }
 
   /**
@@ -66,7 +66,7 @@ public record ResultWriter(Optional<ResultMapper> mapper, boolean large) {
   }
 
   private Optional<StoredPayload> write(
-      String worker, @Nullable Object result, Consumer<Object> lossCheck) {
+      String worker, @Nullable Object result, BiConsumer<Object, StoredPayload> lossCheck) {
     if (result == null || Optional.empty().equals(result)) {
       return Optional.empty();
     }
@@ -79,7 +79,7 @@ public record ResultWriter(Optional<ResultMapper> mapper, boolean large) {
       return normalized(worker, mapped(mapper.get(), value));
     }
     Optional<StoredPayload> written = normalized(worker, value);
-    lossCheck.accept(value);
+    written.ifPresent(it -> lossCheck.accept(value, it));
     return written;
   }
 

@@ -40,7 +40,12 @@ final class ResultStream {
       PayloadReader reader = PayloadReader.get();
       return success
           .result()
-          .map(result -> reader.receive(type.type(), result, what, it -> type.read(it, what)));
+          .map(
+              result -> {
+                T value = reader.receive(type.type(), result, what, it -> type.read(it, what));
+                reader.requireSentClasses(success.worker(), result, value, what);
+                return value;
+              });
     } catch (AgentSyncException unreadable) {
       return Optional.empty();
     }

@@ -46,6 +46,14 @@ public interface PayloadReader {
   <T> T receive(Type type, Object payload, String what, Function<Object, T> conversion);
 
   /**
+   * Checks the value that has been read from what an agent has sent.
+   *
+   * @throws io.agentsync.model.AgentSyncException if a subclass is known to have been read as its
+   *     base class
+   */
+  void requireSentClasses(String agent, Object payload, Object value, String what);
+
+  /**
    * Compares a result with the value that has been read from it.
    *
    * @return if a field seems to have been renamed, the rest of a sentence about the result
