@@ -17,7 +17,8 @@ class UnusableResultsTest extends SyncJobTestBase {
 
   private static final int INPUTS = 10;
 
-  record Finding(String topic, List<Reply> replies) {}
+  /** Only a value shows whether it can be written. */
+  record Finding(String topic, List<Object> replies) {}
 
   /** Can be written, but not read back. */
   public interface Shape {
@@ -44,7 +45,7 @@ class UnusableResultsTest extends SyncJobTestBase {
   }
 
   @Test
-  void aTypeThatCannotBeWrittenCostsThreeCalls() throws Exception {
+  void aValueThatCannotBeWrittenCostsThreeCalls() throws Exception {
     inTurn(Finding.class, input -> UNUSABLE).awaitOutcome();
 
     assertThat(ran).hasSize(3);

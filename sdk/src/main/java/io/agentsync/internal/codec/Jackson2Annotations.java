@@ -40,7 +40,7 @@ final class Jackson2Annotations {
 
   static UnusableValueException refusal(Class<?> type, String annotation) {
     return UnusableValueException.ofType(
-        "%s has Jackson 2's %s, which would be ignored, because agent-sync uses Jackson 3. Add the same annotation from tools.jackson.databind.annotation, or copy the converted data into a record. To leave out a field, annotate it with @JsonIgnore, or make it transient and remove its getter"
+        "%s has Jackson 2's %s, which Jackson 3 would ignore. Add the one from tools.jackson.databind.annotation, or copy the converted data into a record. To omit a field, mark it @JsonIgnore, or transient if it has no getter"
             .formatted(type.getName(), annotation));
   }
 

@@ -29,10 +29,9 @@ final class LostFields {
 
   /** Why a field would be lost. */
   enum Reason {
-    NO_GETTER("without a getter", "add public getters whose names start with \"get\""),
-    NO_SETTER("that Jackson cannot set", "add setters or a constructor with @JsonCreator"),
-    BESIDE_ELEMENTS(
-        "outside its elements", "keep the elements in a field instead of extending a collection");
+    NO_GETTER("has no public get method for", "add getters"),
+    NO_SETTER("has no setter for", "add setters or a @JsonCreator"),
+    BESIDE_ELEMENTS("is written as a collection, without", "keep the collection in a field");
 
     private final String words;
     private final String remedy;
@@ -42,12 +41,12 @@ final class LostFields {
       this.remedy = remedy;
     }
 
+    /** The text is short, because a lead shows only the beginning of each worker's failure. */
     UnusableValueException of(Class<?> type, List<String> fields) {
       return UnusableValueException.ofType(
-          "%s has %s %s, so %s would be lost. Use a record, or %s. To leave out a field, make it transient or annotate it with @JsonIgnore"
+          "%s %s %s, which would be lost. Use a record, or %s. To omit a field, mark it transient or @JsonIgnore"
               .formatted(
                   type.getName(),
-                  fields.size() == 1 ? "a field" : "fields",
                   words,
                   Phrases.and(fields.stream().map(it -> '"' + it + '"').toList()),
                   remedy));

@@ -72,7 +72,7 @@ final class ResultCheck {
     try {
       writer.requireUsable(type.type());
     } catch (UnusableValueException e) {
-      throw counted(e.ofResult("The work was not started, because its result"));
+      throw counted(e.ofResult("The work was skipped, because its result"));
     }
   }
 
