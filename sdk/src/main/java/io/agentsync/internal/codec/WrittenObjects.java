@@ -40,22 +40,21 @@ final class WrittenObjects {
    */
   record Bean(Object value, Class<?> type, String path, @Nullable Owner owner, List<Doubt> doubts) {
 
-    /** Returns the superclasses that are not the JDK's. */
+    /** Returns the application's superclasses of which a reader could create an object. */
     List<Class<?>> bases() {
       return Stream.<Class<?>>iterate(
               type.getSuperclass(), it -> !LostFields.isOfJdk(it), Class::getSuperclass)
+          .filter(it -> !Modifier.isAbstract(it.getModifiers()))
           .toList();
     }
 
     boolean isSubclass() {
-      return !LostFields.isOfJdk(type.getSuperclass());
+      return !LostFields.isOfJdk(type.getSuperclass()) && !bases().isEmpty();
     }
   }
 
   /** The nearest of the application's objects around another, which declares a type for it. */
   record Owner(Object value, String path) {}
-
-  private static final Predicate<String> ALL = any -> true;
 
   private static final ClassValue<List<String>> BESIDE_ELEMENTS =
       new ClassValue<>() {
@@ -92,7 +91,7 @@ final class WrittenObjects {
   }
 
   private List<Bean> from(Object value) {
-    visit(value, "", null, ALL);
+    visit(value, "", null, any -> true);
     return beans;
   }
 
@@ -164,7 +163,11 @@ final class WrittenObjects {
     for (RecordComponent component : record.getClass().getRecordComponents()) {
       String name = component.getName();
       if (included.test(name)) {
-        visit(ValueWriter.read(component, record), PayloadErrors.field(path, name), self, ALL);
+        visit(
+            ValueWriter.read(component, record),
+            PayloadErrors.field(path, name),
+            self,
+            any -> true);
       }
     }
   }
@@ -182,9 +185,9 @@ final class WrittenObjects {
     if (value instanceof Collection<?> elements) {
       return elements;
     } else if (value instanceof Map<?, ?> map) {
-      List<@Nullable Object> parts = new ArrayList<>(map.values());
-      map.keySet().stream().filter(Enum.class::isInstance).forEach(parts::add);
-      return parts;
+      return Stream.concat(
+              map.values().stream(), map.keySet().stream().filter(Enum.class::isInstance))
+          .toList();
     } else if (value instanceof Object[] array) {
       return Arrays.asList(array);
     } else if (value instanceof Optional<?> optional) {
