@@ -64,6 +64,11 @@ public final class WatchedFiles {
     files.putAll(unread);
   }
 
+  /** Spares some files that are known as outputs their first reading. */
+  public void skipAll(Collection<Path> outputs) {
+    outputs.forEach(it -> files.putIfAbsent(it, new Watched()));
+  }
+
   /** Returns the digest that {@link #readAll} has found; empty if the file could not be read. */
   public Optional<String> digestOf(Path file) {
     Watched known = files.getOrDefault(file, new Watched());

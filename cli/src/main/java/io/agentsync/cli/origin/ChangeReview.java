@@ -89,6 +89,7 @@ final class ChangeReview {
     Set<Path> inputs = new HashSet<>();
     uses.stream().filter(it -> !it.then().written()).forEach(it -> inputs.add(it.path()));
     now.files.readAll(inputs);
+    now.files.skipAll(uses.stream().map(Use::path).toList());
     List<Use> changed =
         uses.stream().filter(it -> inputs.contains(it.path()) && hasChanged(it)).toList();
     changed.stream().filter(this::followsItself).forEach(it -> renewed.add(it.input()));

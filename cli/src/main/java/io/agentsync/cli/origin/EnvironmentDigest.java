@@ -21,12 +21,13 @@ import java.util.regex.Pattern;
 final class EnvironmentDigest {
 
   /**
-   * What shells and agent-sync set for each call. Some shells also drop the names that they cannot
-   * use.
+   * What shells, make, GNU parallel and agent-sync set for each call. Some shells also drop the
+   * names that they cannot use.
    */
   private static final Pattern IGNORED =
       Pattern.compile(
-          "_|SHLVL|PWD|OLDPWD|LINES|COLUMNS|RANDOM|SECONDS|LINENO|A__z|_AST_FEATURES|(?:AGENT_SYNC|SYNC_DIAG)_.*|.*\\W.*",
+          "_|SHLVL|PWD|OLDPWD|LINES|COLUMNS|RANDOM|SECONDS|LINENO|A__z|_AST_FEATURES"
+              + "|MAKEFLAGS|MAKELEVEL|MFLAGS|PARALLEL_(?:PID|SEQ|JOBSLOT|TMP)|(?:AGENT_SYNC|SYNC_DIAG)_.*|.*\\W.*",
           Pattern.DOTALL);
 
   private static final int BYTES_OF_ALL = 8;

@@ -88,6 +88,10 @@ public final class StageOrigins implements ResultReview {
       }
     }
     files.readAll(shared);
+    if (!(stage instanceof Stage.Batch)) {
+      // The terminal now belongs to the command.
+      call.console().progress().hide();
+    }
   }
 
   /** Notes the state of the files that the command for an input names, just before it starts. */

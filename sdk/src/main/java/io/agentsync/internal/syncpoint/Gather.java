@@ -564,10 +564,7 @@ public final class Gather extends Generation {
         lastReceipts.put(worker, Status.RECORDED);
       }
     } else {
-      for (String worker : results.holdBack(record.workers())) {
-        lastReceipts.remove(worker);
-        marks.forgetAccepted(worker);
-      }
+      results.holdBack(record.workers()).forEach(lastReceipts::remove);
     }
     if (record.how() == Revise.How.DROP) {
       record.workers().forEach(origins()::forget);

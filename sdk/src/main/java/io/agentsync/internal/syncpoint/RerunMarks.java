@@ -30,11 +30,6 @@ final class RerunMarks {
     accepted.put(worker, failure);
   }
 
-  /** A failure from before a success must not come back when that success is taken away. */
-  void forgetAccepted(String worker) {
-    accepted.remove(worker);
-  }
-
   /** Returns the workers that {@code redo} has named since a lead last came (JOB-13). */
   Set<String> redone() {
     return Collections.unmodifiableSet(redone);

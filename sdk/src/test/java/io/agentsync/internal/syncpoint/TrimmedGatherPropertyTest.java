@@ -66,6 +66,10 @@ class TrimmedGatherPropertyTest {
 
     private final Random random;
     private final boolean hasHugeResults;
+
+    /** The results of commands are revised, whereas only Java workers repeat accepted failures. */
+    private final boolean hasCommands;
+
     private final SyncPoint whole = SyncPoint.startingAt(Head.FIRST);
     private final List<String> workers = new ArrayList<>();
     private final Set<String> forgotten = new HashSet<>();
@@ -82,6 +86,7 @@ class TrimmedGatherPropertyTest {
     History(long seed) {
       random = new Random(seed);
       hasHugeResults = seed % 3 == 0;
+      hasCommands = seed % 4 == 0;
     }
 
     /** Returns how many results were deleted. */
@@ -191,7 +196,7 @@ class TrimmedGatherPropertyTest {
       }
       boolean returned = !killed && random.nextInt(5) > 0;
       for (Gather attempt : collected) {
-        if (returned && attempt.hasFailedWorker()) {
+        if (returned && !hasCommands && attempt.hasFailedWorker()) {
           add(new Dismiss(op(), attempt.number(), attempt.nonce(), Dismissal.ACCEPTED, now()));
         }
       }
@@ -208,7 +213,7 @@ class TrimmedGatherPropertyTest {
         team.add(anyWorker());
       }
       List<String> sorted = team.stream().sorted().toList();
-      if (whole.gather().isPresent() && random.nextInt(3) == 0) {
+      if (hasCommands && whole.gather().isPresent() && random.nextInt(3) == 0) {
         revise(sorted);
       }
       List<Integer> order = new ArrayList<>(IntStream.range(0, team.size()).boxed().toList());
