@@ -109,7 +109,16 @@ class OtherEnvironmentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"_", "SHLVL", "PWD", "OLDPWD", "AGENT_SYNC_AGENT", "PARALLEL_PID", "BASH_FUNC_f%%"})
+  @ValueSource(
+      strings = {
+        "_",
+        "SHLVL",
+        "PWD",
+        "OLDPWD",
+        "AGENT_SYNC_AGENT",
+        "PARALLEL_PID",
+        "BASH_FUNC_f%%"
+      })
   void whatIsSetForEachCallIsIgnored(String name) {
     with("small", Kind.STEP);
     project.environment.put(name, "2");
