@@ -152,7 +152,8 @@ public final class Gathers {
    *
    * @param result any {@linkplain io.agentsync.model.SyncOptions.Builder#payload payload}, or
    *     whatever the {@linkplain SynchronizerBuilder#resultMapper result mapper} can write; null
-   *     for a success without a result
+   *     for a success without a result. A lead that would read a subclass as its base class reports
+   *     the result as {@code UNREADABLE}.
    * @throws InvalidRequestException if the result is too large or cannot be written as JSON, in
    *     which case nothing is recorded
    */

@@ -119,7 +119,6 @@ public final class Gathered<T> {
         Map.Entry<Object, T> read =
             reader.receive(
                 type.type(), stored.getValue(), what, it -> Map.entry(it, type.read(it, what)));
-        reader.requireSentClasses(worker, stored.getValue(), read.getValue(), what);
         stored.setValue(read.getKey());
         converted.put(worker, read.getValue());
       } catch (AgentSyncException e) {

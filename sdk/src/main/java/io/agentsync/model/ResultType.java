@@ -105,6 +105,9 @@ public abstract class ResultType<T> {
     if (value == null) {
       throw new AgentSyncException("%s is null when it is read as %s.".formatted(what, this));
     }
+    if (mapper.isEmpty()) {
+      PayloadReader.get().requireSentClasses(stored, value, what);
+    }
     return (T) value;
   }
 

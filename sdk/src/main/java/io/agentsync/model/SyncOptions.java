@@ -235,7 +235,7 @@ public final class SyncOptions {
      * @param value a value that can be written as JSON. JDK values, enums and records always work.
      *     Other classes require {@code jackson-annotations} 2.21 or later. The arrival is refused
      *     if a field would be lost that is neither {@code transient} nor annotated with {@code
-     *     JsonIgnore}.
+     *     JsonIgnore}. An agent that would read a subclass as its base class gets an exception.
      */
     public Builder payload(Object value) {
       // After status(FAILED), the value is often an exception's message, which can be null.

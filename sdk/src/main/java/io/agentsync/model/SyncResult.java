@@ -113,7 +113,7 @@ public record SyncResult(
    *
    * @param type the class to convert to, such as a record
    * @throws AgentSyncException if the payload cannot be converted, for example from a fraction to
-   *     an {@code int}
+   *     an {@code int}, or if it was sent as a subclass and would be read as its base class
    */
   public <T> Optional<T> payload(String agent, Class<T> type) {
     Arguments.require("type", type);
@@ -126,7 +126,7 @@ public record SyncResult(
     Optional<T> value =
         Optional.ofNullable(
             reader.receive(type, payload, what, it -> reader.read(type, Payloads.parse(it), what)));
-    value.ifPresent(it -> reader.requireSentClasses(agent, payload, it, what));
+    value.ifPresent(it -> reader.requireSentClasses(payload, it, what));
     return value;
   }
 

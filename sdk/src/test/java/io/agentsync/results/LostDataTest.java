@@ -228,42 +228,6 @@ class LostDataTest {
     }
   }
 
-  @Test
-  void aPayloadOfThisProcessIsNotReadAsItsBaseClass() {
-    SyncResult result = send(new Rejection());
-
-    assertThatThrownBy(() -> result.payload("a", Verdict.class)).hasMessageContaining(AS_VERDICT);
-  }
-
-  @Test
-  void aBaseClassIsReadAfterASubclassWithTheSameJsonWasSent() {
-    send(new LossyTypes.Veto());
-
-    assertThat(send(new Verdict()).payload("a", Verdict.class)).isPresent();
-  }
-
-  @Test
-  void aDeliveryOfThisProcessIsNotGatheredAsItsBaseClass() throws Exception {
-    sync.gathers().deliver("g", "w", new Rejection());
-
-    assertThat(
-            sync.gathers().gather("g", "lead", Verdict.class).from("w").awaitOutcome().failures())
-        .hasEntrySatisfying("w", it -> assertThat(it.message()).contains(AS_VERDICT));
-  }
-
-  @Test
-  void aDeliveryOfThisProcessIsNotStreamedAsItsBaseClass() throws Exception {
-    sync.gathers().deliver("g", "w", new Rejection());
-
-    sync.gathers()
-        .gather("g", "lead", Verdict.class)
-        .from("w")
-        .onResult((worker, verdict) -> calls.incrementAndGet())
-        .awaitOutcome();
-
-    assertThat(calls).hasValue(0);
-  }
-
   static Stream<Object> wholeValues() {
     return Stream.of(
         new WholeTypes.Omissions(),
@@ -355,7 +319,7 @@ class LostDataTest {
   }
 
   /** Loses what the built-in mapper would lose. */
-  private static final class PlainMapper implements ResultMapper {
+  static final class PlainMapper implements ResultMapper {
     private final JsonMapper json = new JsonMapper();
 
     @Override

@@ -30,6 +30,9 @@ final class FieldWriter extends ValueWriter {
 
   private static final byte[] TRUE = "true".getBytes(ISO_8859_1);
 
+  /** Set for a record that would be too long with the field of {@link SubclassCodec}. */
+  boolean omitsSubclasses;
+
   FieldWriter() {
     begin(OBJECT);
   }

@@ -26,6 +26,7 @@ import io.agentsync.internal.syncpoint.RunMark;
 import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.SentSubclass;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
 import java.time.Instant;
@@ -169,14 +170,15 @@ public final class GatherRecordCodec {
     String op = in.id("op");
     String agent = in.agent("agent");
     Optional<StoredPayload> payload = in.payload();
+    List<SentSubclass> subclasses = SubclassCodec.read(in);
     long bytes = in.countOrZero("bytes");
     boolean optional = in.optionalFlag("optional");
     FieldReader value = in.findObject("value");
-    ResultReference reference = value == null ? null : reference(value);
+    ResultReference reference = value == null ? null : reference(value, subclasses);
     return new Deliver(
         op,
         agent,
-        reference == null ? payload : Optional.of(reference),
+        reference == null ? SubclassCodec.attach(payload, subclasses) : Optional.of(reference),
         reference == null ? bytes : reference.size(),
         failure(in.findObject("failure")),
         in.moment(),
@@ -184,14 +186,16 @@ public final class GatherRecordCodec {
         optional);
   }
 
-  private static ResultReference reference(FieldReader in) throws DamagedRecordException {
+  private static ResultReference reference(FieldReader in, List<SentSubclass> subclasses)
+      throws DamagedRecordException {
     return new ResultReference(
         in.agent("id"),
         (int) Math.min(in.countOrZero("size"), Integer.MAX_VALUE),
         in.number("crc"),
         (int) in.number("hash"),
         in.optionalFlag("text"),
-        in.text("begins"));
+        in.text("begins"),
+        subclasses);
   }
 
   private static long attempt(FieldReader in) throws DamagedRecordException {
@@ -299,13 +303,14 @@ public final class GatherRecordCodec {
 
   private static void writeResult(FieldWriter out, Deliver record) {
     if (record.payload().orElse(null) instanceof ResultReference it) {
+      SubclassCodec.write(out, record.payload());
       // A version that knows no references finds no room for this size, and so sees a failure.
       out.put("bytes", ResultLimits.IN_JOURNAL + 1);
       out.begin("value").put("id", it.id()).put("size", it.size()).put("crc", it.checksum());
       out.put("hash", it.hash()).putIfTrue("text", it.isText()).put("begins", it.start()).end();
       return;
     }
-    out.put("payload", record.payload());
+    SubclassCodec.write(out.put("payload", record.payload()), record.payload());
     if (record.bytes() > 0) {
       out.put("bytes", record.bytes());
     }

@@ -35,10 +35,10 @@ public final class JsonPayloadReader implements PayloadReader {
   }
 
   @Override
-  public void requireSentClasses(String agent, Object payload, Object value, String what) {
+  public void requireSentClasses(Object payload, Object value, String what) {
     try {
-      if (payload instanceof StoredPayload written) {
-        LossCheck.ofReceived(agent, written, value);
+      if (payload instanceof StoredPayload written && !written.subclasses().isEmpty()) {
+        LossCheck.ofReceived(written.subclasses(), value);
       }
     } catch (UnusableValueException e) {
       throw new AgentSyncException("%s cannot be read: %s.".formatted(what, e.getMessage()));

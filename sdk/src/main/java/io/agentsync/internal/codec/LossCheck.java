@@ -4,12 +4,13 @@ import io.agentsync.internal.codec.ClassMapping.Doubt;
 import io.agentsync.internal.codec.ClassMapping.Property;
 import io.agentsync.internal.codec.LostFields.Reason;
 import io.agentsync.internal.codec.WrittenObjects.Bean;
-import io.agentsync.model.text.StoredPayload;
+import io.agentsync.model.text.SentSubclass;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -106,18 +107,22 @@ final class LossCheck {
     }
   }
 
-  /** Checks a value that has been written, and will be read as a type. */
-  static void ofValue(Object value, Type type) {
+  /** Checks a value that has been written, and will be read as a type. Returns its subclasses. */
+  static List<SentSubclass> ofValue(Object value, Type type) {
     List<Bean> beans = WrittenObjects.checked(value);
     if (beans.stream().anyMatch(it -> it.isSubclass() || !it.doubts().isEmpty())) {
       Set<Place> arrived = placesIn(PayloadMapper.copy(value, type));
       refuseBaseClasses(subclassesAmong(beans), arrived, "");
       beans.forEach(it -> refuseLostFields(it, arrived.contains(Place.of(it))));
     }
+    return subclassesAmong(beans);
   }
 
-  /** Checks a value whose reader is unknown, assuming that each object is read as its own class. */
-  static void ofSent(String agent, Object value, StoredPayload written) {
+  /**
+   * Checks a value whose reader is unknown, assuming that each object is read as its own class.
+   * Returns its subclasses, for {@link #ofReceived}.
+   */
+  static List<SentSubclass> ofSent(Object value) {
     List<Bean> beans = WrittenObjects.checked(value);
     Set<Object> owners = Collections.newSetFromMap(new IdentityHashMap<>());
     for (Bean bean : beans) {
@@ -130,31 +135,46 @@ final class LossCheck {
       }
       refuseLostFields(bean, true);
     }
-    SentSubclasses.note(agent, written, subclassesAmong(beans));
+    return subclassesAmong(beans);
   }
 
-  /** Completes {@link #ofSent} for a reader in the same process. */
-  static void ofReceived(String agent, StoredPayload written, Object read) {
-    List<Subclass> sent = SentSubclasses.in(agent, written);
-    if (!sent.isEmpty()) {
-      refuseBaseClasses(sent, placesIn(Optional.of(read)), "");
+  /** Checks a value that has been read against the subclasses that its sender has recorded. */
+  static void ofReceived(List<SentSubclass> sent, Object read) {
+    List<Bean> beans = WrittenObjects.in(read);
+    List<SentSubclass> checked = new ArrayList<>(sent);
+    for (SentSubclass arrived : subclassesAmong(beans)) {
+      // With type IDs, a subclass may arrive under a new name, next to objects of its base class.
+      if (sent.stream()
+          .noneMatch(
+              it -> it.type().equals(arrived.type()) || it.bases().contains(arrived.type()))) {
+        checked.removeIf(
+            it ->
+                it.path().equals(arrived.path())
+                    && !Collections.disjoint(it.bases(), arrived.bases()));
+      }
     }
+    refuseBaseClasses(checked, placesIn(Optional.of(read)), "");
   }
 
   /** A class that occurs at a path. Elements have no index, because a set may change its order. */
-  record Place(String path, String type) {
+  private record Place(String path, String type) {
     static Place of(Bean bean) {
       return new Place(bean.path(), bean.type().getName());
     }
   }
 
-  /** Holds only names, so that remembering it keeps no class loader alive. */
-  record Subclass(Place place, List<String> bases) {}
-
-  private static List<Subclass> subclassesAmong(List<Bean> beans) {
+  private static List<SentSubclass> subclassesAmong(List<Bean> beans) {
+    if (beans.isEmpty()) {
+      return List.of();
+    }
     return beans.stream()
         .filter(Bean::isSubclass)
-        .map(it -> new Subclass(Place.of(it), it.bases().stream().map(Class::getName).toList()))
+        .map(
+            it ->
+                new SentSubclass(
+                    it.path(),
+                    it.type().getName(),
+                    it.bases().stream().map(Class::getName).toList()))
         .distinct()
         .toList();
   }
@@ -165,9 +185,9 @@ final class LossCheck {
         .collect(Collectors.toSet());
   }
 
-  private static void refuseBaseClasses(List<Subclass> sent, Set<Place> arrived, String outer) {
-    for (Subclass subclass : sent) {
-      Place place = subclass.place();
+  private static void refuseBaseClasses(List<SentSubclass> sent, Set<Place> arrived, String outer) {
+    for (SentSubclass subclass : sent) {
+      Place place = new Place(subclass.path(), subclass.type());
       for (String base : subclass.bases()) {
         if (!arrived.contains(place) && arrived.contains(new Place(place.path(), base))) {
           throw UnusableValueException.ofType(

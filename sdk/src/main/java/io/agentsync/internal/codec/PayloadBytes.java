@@ -2,8 +2,10 @@ package io.agentsync.internal.codec;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.agentsync.model.text.SentSubclass;
 import io.agentsync.model.text.StoredPayload;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
@@ -12,9 +14,15 @@ import org.jspecify.annotations.Nullable;
 final class PayloadBytes implements StoredPayload {
 
   final byte[] json;
+  private final List<SentSubclass> subclasses;
 
   PayloadBytes(byte[] json) {
+    this(json, List.of());
+  }
+
+  PayloadBytes(byte[] json, List<SentSubclass> subclasses) {
     this.json = json;
+    this.subclasses = subclasses;
   }
 
   /** Returns the bytes of a value that {@link Json} has read. */
@@ -45,6 +53,11 @@ final class PayloadBytes implements StoredPayload {
   @Override
   public boolean isText() {
     return json[0] == '"';
+  }
+
+  @Override
+  public List<SentSubclass> subclasses() {
+    return subclasses;
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.agentsync.model.text.StoredPayload;
 import java.lang.reflect.Type;
 import java.math.BigInteger;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -37,8 +38,7 @@ final class PayloadWriter {
   static Optional<StoredPayload> throughJson(String agent, Object payload) {
     try {
       Optional<StoredPayload> written = normalized(agent, payload);
-      written.ifPresent(it -> LossCheck.ofSent(agent, payload, it));
-      return written;
+      return SubclassCodec.attach(written, LossCheck.ofSent(payload));
     } catch (UnusableValueException e) {
       throw e.ofPayload(agent);
     }
@@ -48,8 +48,8 @@ final class PayloadWriter {
   static Optional<StoredPayload> throughJson(String agent, Object payload, Type type) {
     try {
       Optional<StoredPayload> written = normalized(agent, payload);
-      LossCheck.ofValue(payload, type);
-      return written;
+      // The other agents may ask for another type.
+      return SubclassCodec.attach(written, LossCheck.ofValue(payload, type));
     } catch (UnusableValueException e) {
       throw e.ofPayload(agent);
     }
@@ -115,7 +115,9 @@ final class PayloadWriter {
     // NaN would arrive as a string, unless it is in an object, which is read by its type.
     requireFinite("", payload);
     requireFinite("", read);
-    return read == null ? Optional.empty() : Optional.of(PayloadBytes.of(read));
+    return SubclassCodec.attach(
+        read == null ? Optional.empty() : Optional.of(PayloadBytes.of(read)),
+        payload instanceof StoredPayload copied ? copied.subclasses() : List.of());
   }
 
   static Optional<StoredPayload> ofFailure(String agent, Object payload) {

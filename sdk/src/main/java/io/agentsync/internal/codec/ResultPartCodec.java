@@ -1,5 +1,6 @@
 package io.agentsync.internal.codec;
 
+import io.agentsync.internal.syncpoint.ResultReference;
 import io.agentsync.model.text.StoredPayload;
 import java.nio.charset.StandardCharsets;
 
@@ -26,9 +27,9 @@ public final class ResultPartCodec {
   }
 
   /** Returns the result that all parts together stand for. */
-  public static StoredPayload joined(String parts, boolean isText) {
-    return isText
+  public static StoredPayload joined(String parts, ResultReference reference) {
+    return reference.isText()
         ? new TextPayload(parts)
-        : new PayloadBytes(parts.getBytes(StandardCharsets.UTF_8));
+        : new PayloadBytes(parts.getBytes(StandardCharsets.UTF_8), reference.subclasses());
   }
 }

@@ -3,14 +3,16 @@ package io.agentsync.internal.codec;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.ResultMapper;
 import io.agentsync.model.text.Payloads;
+import io.agentsync.model.text.SentSubclass;
 import io.agentsync.model.text.StoredPayload;
 import io.agentsync.model.text.Throwables;
 import java.lang.reflect.Field;
 import java.lang.reflect.Type;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,12 +48,21 @@ public record ResultWriter(Optional<ResultMapper> mapper, boolean large) {
    * @throws InvalidRequestException if it is too large
    */
   public Optional<StoredPayload> write(String worker, @Nullable Object result) {
-    return write(worker, result, (value, written) -> LossCheck.ofSent(worker, value, written));
+    return write(worker, result, LossCheck::ofSent);
   }
 
-  /** Like the other form, for a result that will be read as a type. */
+  /**
+   * Like the other form, for a result that will be read as a type. It records no subclasses, so a
+   * finished stage still replays after its type has changed.
+   */
   public Optional<StoredPayload> write(String worker, @Nullable Object result, Type type) {
-    return write(worker, result, (value, written) -> LossCheck.ofValue(value, type));
+    return write(
+        worker,
+        result,
+        value -> {
+          LossCheck.ofValue(value, type);
+          return List.of();
+        });
   }
 
   /**
@@ -66,7 +77,7 @@ public record ResultWriter(Optional<ResultMapper> mapper, boolean large) {
   }
 
   private Optional<StoredPayload> write(
-      String worker, @Nullable Object result, BiConsumer<Object, StoredPayload> lossCheck) {
+      String worker, @Nullable Object result, Function<Object, List<SentSubclass>> lossCheck) {
     if (result == null || Optional.empty().equals(result)) {
       return Optional.empty();
     }
@@ -79,8 +90,7 @@ public record ResultWriter(Optional<ResultMapper> mapper, boolean large) {
       return normalized(worker, mapped(mapper.get(), value));
     }
     Optional<StoredPayload> written = normalized(worker, value);
-    written.ifPresent(it -> lossCheck.accept(value, it));
-    return written;
+    return written.isEmpty() ? written : SubclassCodec.attach(written, lossCheck.apply(value));
   }
 
   private Optional<StoredPayload> normalized(String worker, Object value) {

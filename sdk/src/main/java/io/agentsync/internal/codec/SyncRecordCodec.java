@@ -62,9 +62,10 @@ public final class SyncRecordCodec {
    * @throws InvalidRequestException if it is longer than 256 KiB
    */
   public static byte[] encode(SyncRecord record) {
-    FieldWriter out = new FieldWriter();
-    write(out, record);
-    byte[] bytes = out.toBytes();
+    byte[] bytes = toBytes(record, false);
+    if (bytes.length > Json.LONGEST) {
+      bytes = toBytes(record, true);
+    }
     if (bytes.length > Json.LONGEST) {
       if (record instanceof Arrive it && it.payload().isPresent()) {
         int size = it.payload().get().size();
@@ -85,6 +86,13 @@ public final class SyncRecordCodec {
               .formatted(bytes.length));
     }
     return bytes;
+  }
+
+  private static byte[] toBytes(SyncRecord record, boolean omitsSubclasses) {
+    FieldWriter out = new FieldWriter();
+    out.omitsSubclasses = omitsSubclasses;
+    write(out, record);
+    return out.toBytes();
   }
 
   /**
@@ -143,7 +151,7 @@ public final class SyncRecordCodec {
               in.optionalTimeout("timeoutMillis"),
               in.optionalCount("atLeast"),
               in.constant("status", ArrivalStatus.values(), ArrivalStatus.OK),
-              in.payload(),
+              SubclassCodec.attach(in.payload(), SubclassCodec.read(in)),
               in.flag("blocking"),
               PhaseCodec.readMembership(in),
               caller(in),
@@ -284,7 +292,8 @@ public final class SyncRecordCodec {
       if (it.status() != ArrivalStatus.OK) {
         out.put("status", it.status().name());
       }
-      out.put("payload", it.payload()).putIfTrue("blocking", it.blocking());
+      SubclassCodec.write(out.put("payload", it.payload()), it.payload());
+      out.putIfTrue("blocking", it.blocking());
       PhaseCodec.write(out, it.membership());
       write(out, it.caller());
       out.at(it.at());

@@ -76,7 +76,13 @@ public final class ResultValueWriter {
       }
     }
     return new ResultReference(
-        name.id(), result.size(), checksum.getValue(), result.hashCode(), result.isText(), start);
+        name.id(),
+        result.size(),
+        checksum.getValue(),
+        result.hashCode(),
+        result.isText(),
+        start,
+        result.subclasses());
   }
 
   private void add(String piece) {

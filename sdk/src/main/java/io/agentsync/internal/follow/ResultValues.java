@@ -12,6 +12,7 @@ import io.agentsync.journal.Space;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.JournalAlteredException;
 import io.agentsync.model.text.Scope;
+import io.agentsync.model.text.SentSubclass;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Instant;
 import java.util.Iterator;
@@ -181,7 +182,7 @@ public record ResultValues(JournalStore store, Scope scope) {
       Optional<String> damage = readText(text::append);
       return damage.isPresent()
           ? new Lost(reference, values.lost(worker, damage.get()))
-          : ResultPartCodec.joined(text.toString(), reference.isText());
+          : ResultPartCodec.joined(text.toString(), reference);
     }
   }
 
@@ -196,6 +197,11 @@ public record ResultValues(JournalStore store, Scope scope) {
     @Override
     public boolean isText() {
       return reference.isText();
+    }
+
+    @Override
+    public List<SentSubclass> subclasses() {
+      return reference.subclasses();
     }
 
     @Override

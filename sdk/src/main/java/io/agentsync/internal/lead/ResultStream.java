@@ -40,12 +40,7 @@ final class ResultStream {
       PayloadReader reader = PayloadReader.get();
       return success
           .result()
-          .map(
-              result -> {
-                T value = reader.receive(type.type(), result, what, it -> type.read(it, what));
-                reader.requireSentClasses(success.worker(), result, value, what);
-                return value;
-              });
+          .map(result -> reader.receive(type.type(), result, what, it -> type.read(it, what)));
     } catch (AgentSyncException unreadable) {
       return Optional.empty();
     }

@@ -1,6 +1,8 @@
 package io.agentsync.internal.syncpoint;
 
+import io.agentsync.model.text.SentSubclass;
 import io.agentsync.model.text.StoredPayload;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -13,8 +15,19 @@ import org.jspecify.annotations.Nullable;
  * @param start the first characters of the text or the JSON
  */
 public record ResultReference(
-    String id, int size, long checksum, int hash, boolean isText, String start)
+    String id,
+    int size,
+    long checksum,
+    int hash,
+    boolean isText,
+    String start,
+    List<SentSubclass> subclasses)
     implements StoredPayload {
+
+  public ResultReference(
+      String id, int size, long checksum, int hash, boolean isText, String start) {
+    this(id, size, checksum, hash, isText, start, List.of());
+  }
 
   @Override
   public Optional<String> beginning() {

@@ -46,12 +46,12 @@ public interface PayloadReader {
   <T> T receive(Type type, Object payload, String what, Function<Object, T> conversion);
 
   /**
-   * Checks the value that has been read from what an agent has sent.
+   * Checks a value that the built-in mapper has read from a payload.
    *
-   * @throws io.agentsync.model.AgentSyncException if a subclass is known to have been read as its
-   *     base class
+   * @throws io.agentsync.model.AgentSyncException if one of the payload's {@linkplain
+   *     StoredPayload#subclasses subclasses} has been read as its base class
    */
-  void requireSentClasses(String agent, Object payload, Object value, String what);
+  void requireSentClasses(Object payload, Object value, String what);
 
   /**
    * Compares a result with the value that has been read from it.

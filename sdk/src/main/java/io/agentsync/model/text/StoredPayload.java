@@ -1,5 +1,6 @@
 package io.agentsync.model.text;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -30,6 +31,11 @@ public interface StoredPayload {
    */
   default void passInPieces(Consumer<String> pieces) {
     pieces.accept(isText() ? (String) parse() : json());
+  }
+
+  /** Returns the subclasses that the sender has recorded. They are not part of the value. */
+  default List<SentSubclass> subclasses() {
+    return List.of();
   }
 
   /** Returns the first characters of a large result that cannot be read through this object. */
