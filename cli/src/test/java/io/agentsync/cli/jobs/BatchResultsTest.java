@@ -108,6 +108,24 @@ class BatchResultsTest {
     assertThat(directory.resolve("out/b.txt")).hasContent("old");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"j", "other"})
+  void aRunWithoutInputsLeavesTheFiles(String job) {
+    batch("a", ECHO, "--results-dir", "out");
+    batch("", ECHO, "--results-dir", "out", "--job", job);
+    assertThat(directory.resolve("out/a.txt")).hasContent("a");
+  }
+
+  @Test
+  void anotherJobsFileIsRenamed_withoutReplacingABackup() {
+    for (String night : List.of("1", "2")) {
+      batch("a", "echo " + night, "--results-dir", "out", "--job", "first" + night);
+      batch("b", ECHO, "--results-dir", "out", "--job", "second" + night);
+    }
+    assertThat(directory.resolve("out/a.txt.bak")).hasContent("1");
+    assertThat(directory.resolve("out/a.txt.bak2")).hasContent("2");
+  }
+
   @Test
   void aQuietRunDeletesInSilence() {
     batch("a\nb", ECHO, "--results-dir", "out");

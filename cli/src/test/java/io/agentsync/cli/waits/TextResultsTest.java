@@ -211,13 +211,20 @@ class TextResultsTest {
   }
 
   @Test
-  void theResultsOfAnEarlierJobAreDeletedUnlessTheyWereEdited() throws IOException {
+  void theResultsOfAnotherJobAreRenamed_editedOrNot() throws IOException {
     Stream.of("a", "b", "c").forEach(name -> run("deliver f --job one --payload 1 --agent", name));
     gather("--job one --from a,b,c --results-dir out");
     Files.writeString(directory.resolve("out/c.json"), "2");
-    assertThat(gather("--job two --from a --results-dir out").err())
-        .contains("c.json is not a result of this gather");
-    assertThat(saved()).containsExactly("c.json");
+    gather("--job two --from a --results-dir out");
+    assertThat(saved()).containsExactly("a.json.bak", "b.json.bak", "c.json.bak");
+  }
+
+  @Test
+  void aUsersFileThatEqualsAnotherJobsResultStays() throws IOException {
+    usersFile("a.txt", "result");
+    saveInJob("one", "\"result\"");
+    gather("--job two --from b --results-dir out");
+    assertThat(saved()).containsExactly("a.txt");
   }
 
   private Ran saveInJob(String job, String result) {

@@ -19,7 +19,9 @@ interface BatchFiles {
 
     @Override
     public void create() {
-      directory.create();
+      if (!inputs.isEmpty() || !directory.exists()) {
+        directory.create();
+      }
     }
 
     @Override

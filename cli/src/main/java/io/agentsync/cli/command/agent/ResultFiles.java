@@ -196,6 +196,13 @@ final class ResultFiles {
         });
   }
 
+  /** Renames a file to the next free name of a backup, and returns that. */
+  static Path moveAside(Path file) throws IOException {
+    Path backup = backUp(file, Set.of());
+    Files.deleteIfExists(file);
+    return backup;
+  }
+
   private static Path backUp(Path file, Set<Path> reserved) throws IOException {
     for (int number = 1; ; number++) {
       Path backup = file.resolveSibling(file.getFileName() + ".bak" + (number == 1 ? "" : number));
@@ -233,6 +240,11 @@ final class ResultFiles {
                           ? "1 edited file, " + first
                           : "%d edited files, such as %s".formatted(files.size(), first)));
     }
+  }
+
+  /** Returns false for the marks of a user's own file and of an unfinished one. */
+  static boolean isChecksum(String mark) {
+    return mark.matches("\\p{XDigit}{8}");
   }
 
   static boolean hasChecksum(Path file, String checksum) {

@@ -9,6 +9,7 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputFile;
 import io.agentsync.cli.render.agent.GatherReport;
+import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -34,13 +35,13 @@ import java.util.stream.Stream;
 
 /**
  * Writes each result of a gather to a file of its own. A hidden index lists the files with their
- * checksums, so that a later gather can replace or delete outdated results without losing anyone's
- * own work.
+ * checksums, so that a later gather can replace or remove outdated results without losing anyone's
+ * own work. Only a job's own results are deleted, because running it again restores only those.
  */
 final class ResultsDirectory {
 
   static final String HELP =
-      "Write each result to DIR/WORKER.txt if it is text, and otherwise to DIR/WORKER.json. Results that an earlier job saved there are deleted. A file that you have edited stays until its result changes, and is then renamed to NAME.bak, like any other file that is in the way.";
+      "Write each result to DIR/WORKER.txt if it is text, and otherwise to DIR/WORKER.json. Another job's results are replaced, or else renamed to NAME.bak. A file that you have edited stays until its result changes, and is then renamed too, like any other file that is in the way.";
 
   private static final String INDEX = ".agent-sync-results";
 
@@ -106,6 +107,10 @@ final class ResultsDirectory {
     }
   }
 
+  boolean exists() {
+    return Files.isDirectory(directory);
+  }
+
   private CommandException unusable(IOException cause) {
     return CommandException.usage(
         "cannot use --results-dir %s: %s; name a directory that you can write to"
@@ -133,6 +138,10 @@ final class ResultsDirectory {
 
   /** Like the other form, with the text after which each worker's file is named. */
   Map<String, String> save(GatherReport report, Map<String, String> names) {
+    if (names.isEmpty()) {
+      // An empty list is often a failed download, and says nothing about the earlier results.
+      return Map.of();
+    }
     return ResultFiles.locking(directory.resolve(INDEX), () -> saveAll(report, stems(names)));
   }
 
@@ -162,7 +171,7 @@ final class ResultsDirectory {
   }
 
   /**
-   * Writes the results, and deletes the outdated ones.
+   * Writes the results, and removes the outdated ones.
    *
    * @param ownNames every name that a result of this gather could have
    */
@@ -200,28 +209,26 @@ final class ResultsDirectory {
     ResultFiles.noteEdited(call, edited);
     Set<String> outdated = new TreeSet<>(ownNames);
     int deleted = 0;
+    List<Path> backups = new ArrayList<>();
     // If such a file gets its result again, it has to be recognized as an edit of that result.
     List<Saved> editedLeftovers = new ArrayList<>();
     for (Saved old : earlier) {
       if (old.job().equals(job) && !old.gather().equals(gather) && !ownNames.contains(old.file())) {
         index.add(old);
       } else if (!isAmong(old.file(), names)) {
-        if (hasChecksum(old.file(), old.checksum())
-            && Files.deleteIfExists(directory.resolve(old.file()))) {
+        Path file = directory.resolve(old.file());
+        if (!old.job().equals(job) && wasWritten(old, earlierByName)) {
+          backups.add(given.resolve(ResultFiles.moveAside(file).getFileName()));
+        } else if (hasChecksum(old.file(), old.checksum()) && Files.deleteIfExists(file)) {
           deleted++;
-        } else if (Files.exists(directory.resolve(old.file()))) {
+        } else if (Files.exists(file)) {
           editedLeftovers.add(old);
         }
         outdated.add(old.file());
       }
     }
     writeIndex(Stream.concat(index.stream(), editedLeftovers.stream()).toList());
-    if (deleted > 0 && !call.quiet() && !call.isInQuietResume()) {
-      call.messages()
-          .printError(
-              "deleted %s of an earlier run from %s. Results stay stored until a cleanup, so running the earlier command again restores %s."
-                  .formatted(Phrases.count(deleted, "file"), given, deleted == 1 ? "it" : "them"));
-    }
+    noteRemoved(deleted, backups);
     names.values().forEach(outdated::remove);
     index.forEach(kept -> outdated.remove(kept.file()));
     outdated.stream()
@@ -232,6 +239,35 @@ final class ResultsDirectory {
                     .printError(
                         "warning: %s is not a result of this gather. It was not deleted, because another program wrote it."
                             .formatted(given.resolve(file))));
+  }
+
+  /** Returns whether a file is that result, edited or not, rather than a user's own file. */
+  private boolean wasWritten(Saved old, Map<String, List<Saved>> byName) {
+    return hasChecksum(old.file(), old.checksum())
+        || (Files.isRegularFile(directory.resolve(old.file()))
+            && byName.getOrDefault(folded(old.file()), List.of()).stream()
+                .allMatch(it -> ResultFiles.isChecksum(it.checksum())));
+  }
+
+  private void noteRemoved(int deleted, List<Path> backups) {
+    if (call.quiet() || call.isInQuietResume()) {
+      return;
+    }
+    if (deleted > 0) {
+      call.messages()
+          .printError(
+              "deleted %s of an earlier run from %s. Results stay stored until a cleanup, so running the earlier command again restores %s."
+                  .formatted(Phrases.count(deleted, "file"), given, deleted == 1 ? "it" : "them"));
+    }
+    if (!backups.isEmpty()) {
+      call.messages()
+          .printError(
+              "renamed %s of another job, %s %s."
+                  .formatted(
+                      Phrases.count(backups.size(), "file"),
+                      backups.size() == 1 ? "to" : "for example to",
+                      FreeText.displayName(backups.get(0).toString())));
+    }
   }
 
   private void writeIndex(Collection<Saved> entries) {
