@@ -88,6 +88,7 @@ public final class ProgramRunner implements ProgramCommand, AutoCloseable {
     if (call.quiet()) {
       Programs.exportQuiet(builder.environment());
     }
+    UnreadInput.exportInputOfResume(builder.environment());
     job.prepare(builder);
     if (keepsStderr) {
       stderr.attachTo(builder);

@@ -158,10 +158,9 @@ class JobProcessesTest {
 
   @ParameterizedTest
   @CsvSource({"{ %s; } <list", "cat list | { %s; }"})
-  void aStepWarnsOfInputThatItDoesNotRead(String feed) throws Exception {
+  void aStepLeavesTheInputOfItsScriptAlone(String feed) throws Exception {
     String lines = "read first; sync-diag step s true; cat >out";
     assertExit(0, start("seq 3 >list; " + feed.formatted(lines)));
-    assertThat(text("log")).contains("warning", "--stdin");
     assertThat(text("out")).isEqualTo("2\n3");
   }
 

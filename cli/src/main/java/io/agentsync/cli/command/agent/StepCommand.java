@@ -81,7 +81,7 @@ public final class StepCommand extends Subcommand<Integer> {
   @Option(
       names = "--stdin",
       description =
-          "Pass standard input to the command, as part of the step's input. Otherwise, the command's standard input is empty.")
+          "Pass standard input to the command, as part of the step's input. Otherwise, the command's standard input is empty, and `step` refuses a pipe or a file that was meant for it.")
   boolean stdin;
 
   @Option(
@@ -104,7 +104,7 @@ public final class StepCommand extends Subcommand<Integer> {
       if (stdin) {
         input.readStdin();
       } else {
-        UnreadInput.warnStep(call, id);
+        UnreadInput.checkStep(call, id, command);
       }
       try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
         return run(synchronizer, input, limit);
