@@ -202,7 +202,7 @@ public final class BatchRunner implements AutoCloseable {
       throws IOException, CommandFailure, InterruptedException {
     ProcessBuilder builder =
         new ProcessBuilder(node.wrapped(command.words())).redirectInput(command.stdin());
-    node.addTo(builder.environment());
+    boolean mayBeNode = node.addTo(builder.environment(), command.words());
     call.prepareEnvironment(builder.environment(), command.worker());
     CommandProcesses tree = new CommandProcesses(ProcessProbe.ofPlatform());
     tree.mark(builder.environment());
@@ -210,7 +210,7 @@ public final class BatchRunner implements AutoCloseable {
     Optional.ofNullable(held.get()).ifPresent(HeldOutput::close);
     held.set(new HeldOutput(call, limits.largestOutput()));
     before.accept(builder);
-    Started started = start(builder, output);
+    Started started = start(builder, output, mayBeNode);
     Process process = started.process();
     latest = process;
     after.accept(process);
@@ -265,7 +265,7 @@ public final class BatchRunner implements AutoCloseable {
   }
 
   /** Tries without {@code env} first, which takes as long to start as a small command. */
-  private Started start(ProcessBuilder builder, CapturedOutput output)
+  private Started start(ProcessBuilder builder, CapturedOutput output, boolean mayBeNode)
       throws IOException, InterruptedException {
     List<String> words = builder.command();
     boolean found;
@@ -273,7 +273,7 @@ public final class BatchRunner implements AutoCloseable {
     if (!words.get(0).contains("=") && builder.environment().containsKey("PATH")) {
       stopAfterSignal();
       try {
-        return new Started(output.start(builder, held.get(), node), true);
+        return new Started(output.start(builder, held.get(), mayBeNode), true);
       } catch (IOException notStarted) {
         // The second attempt gives the usual message and exit code.
         found = false;
@@ -283,7 +283,8 @@ public final class BatchRunner implements AutoCloseable {
     }
     stopAfterSignal();
     return new Started(
-        output.start(builder.command(TypedArguments.startingText(words)), held.get(), node), found);
+        output.start(builder.command(TypedArguments.startingText(words)), held.get(), mayBeNode),
+        found);
   }
 
   private Object result(Command command, Started started, CapturedOutput output)

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Makes Node wait for a full pipe, as other programs do. By itself, Node queues what does not fit,
@@ -27,21 +28,48 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>A command whose output is captured finds a wrapper first on its {@code PATH}, which starts the
  * next Node with a preload. Both files stay in the user's cache. A process that cannot read them
  * simply finds the real Node, whereas a preload in {@code NODE_OPTIONS} would crash it, as under
- * another user or in a sandbox. A preload with {@code --import} needs no file, but Node 16 refuses
- * it, and it breaks entry points such as {@code app.ts}. For a Node that bypasses the wrapper, see
- * {@link CutCheck}. This class is thread-safe.
+ * another user or in a sandbox. So only a command that bypasses the wrapper gets that variable (see
+ * {@link NodeStart}), and the preload removes itself from it. A preload with {@code --import} needs
+ * no file, but Node 16 refuses it, and it breaks entry points such as {@code app.ts}. For a Node
+ * that gets no preload, see {@link CutCheck}. This class is thread-safe.
  */
 final class BlockingNode {
 
   private static final String NODE = "node";
   private static final String PRELOAD_FILE = "blocking-stdout.cjs";
 
+  /**
+   * Programs such as tsx start a second Node by its path, and let it inherit their output. That
+   * Node gets the preload too, unless it may be unable to read it.
+   */
   private static final String PRELOAD =
       """
-      if (require("fs").fstatSync(1).isFIFO() && process.stdout._handle) {
+      const option = "--require=" + JSON.stringify(%s);
+      const options = process.env.NODE_OPTIONS || "";
+      if (options === option) delete process.env.NODE_OPTIONS;
+      else if (options.includes(option)) process.env.NODE_OPTIONS = options.replace(option, "").trim();
+      const fs = require("fs");
+      if (fs.fstatSync(1).isFIFO() && process.stdout._handle) {
         process.stdout._handle.setBlocking(true);
+        const children = require("child_process");
+        for (const name of /\\/node(js)?$/.test(process.execPath) ? ["spawn", "spawnSync", "execFileSync"] : []) {
+          const start = children[name];
+          children[name] = function (file, args, settings) {
+            if (file === process.execPath && Array.isArray(args) && settings && settings.stdio && settings.uid == null) {
+              const env = settings.env || process.env;
+              if (!/-permission/.test([args, env.NODE_OPTIONS]) && fs.existsSync(__filename)) {
+                const copy = Object.assign({}, env, { NODE_OPTIONS: ((env.NODE_OPTIONS || "") + " " + option).trim() });
+                return start.call(this, file, args, Object.assign({}, settings, { env: copy }));
+              }
+            }
+            return start.apply(this, arguments);
+          };
+        }
       }
       """;
+
+  /** How long the scripts of a command are taken to be unchanged. */
+  private static final long SCRIPTS_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /**
    * Starts the next Node after the wrapper's own directory, or the original one if that directory
@@ -80,37 +108,93 @@ final class BlockingNode {
   private final Invocation call;
   private final Map<String, Optional<Path>> wrappers = new ConcurrentHashMap<>();
 
+  private NodeStart start = new NodeStart(System.getenv());
+  private long startSince = System.nanoTime();
+
   BlockingNode(Invocation call) {
     this.call = call;
   }
 
   /** Returns the same command, started through a wrapper if its program is Node. */
   List<String> wrapped(List<String> command) {
-    String program = command.get(0);
-    if (!program.equals(NODE) && !program.endsWith("/" + NODE)) {
-      return command;
-    }
     List<String> words = new ArrayList<>(command);
-    wrapperOf(program).ifPresent(wrapper -> words.set(0, wrapper.toString()));
+    wrapperFor(command).ifPresent(wrapper -> words.set(0, wrapper.toString()));
     return words;
   }
 
-  /** Puts the wrapper first on the {@code PATH}, if Node is on it. */
-  void addTo(Map<String, String> environment) {
-    wrapperOf(NODE)
-        .ifPresent(
-            wrapper ->
-                environment.computeIfPresent(
-                    "PATH", (name, path) -> wrapper.getParent() + ":" + path));
+  private Optional<Path> wrapperFor(List<String> command) {
+    String program = command.get(0);
+    return program.equals(NODE) || program.endsWith("/" + NODE)
+        ? wrapperOf(program)
+        : Optional.empty();
   }
 
-  /** Returns whether a command finds the wrapper if it starts Node by its name. */
-  boolean isOnPath() {
-    return wrapperOf(NODE).isPresent();
+  /**
+   * Puts the wrapper first on the {@code PATH}, if Node is on it, and the preload into {@code
+   * NODE_OPTIONS} if the command needs it there.
+   *
+   * @param command the words before they were {@link #wrapped}
+   * @return whether the command appears to start a Node that may still not wait
+   */
+  boolean addTo(Map<String, String> environment, List<String> command) {
+    Optional<Path> wrapper = wrapperOf(NODE);
+    wrapper.ifPresent(
+        it -> environment.computeIfPresent("PATH", (name, path) -> it.getParent() + ":" + path));
+    List<String> words = new ArrayList<>(command);
+    boolean isWrapped = wrapperFor(command).isPresent();
+    if (isWrapped) {
+      words.set(0, NODE);
+    }
+    return switch (start().of(words, isWrapped || wrapper.isPresent())) {
+      case WRAPPER -> false;
+      case OPTIONS -> !addPreload(environment);
+      case UNCERTAIN -> {
+        addPreload(environment);
+        yield true;
+      }
+      case NONE -> true;
+    };
   }
 
-  boolean isWrapper(String word) {
-    return call.cacheDirectory().filter(cache -> word.startsWith(cache + "/")).isPresent();
+  private synchronized NodeStart start() {
+    if (System.nanoTime() - startSince > SCRIPTS_NANOS) {
+      start = new NodeStart(System.getenv());
+      startSince = System.nanoTime();
+    }
+    return start;
+  }
+
+  private boolean addPreload(Map<String, String> environment) {
+    try {
+      Path directory = directoryFor("").orElse(null);
+      if (directory == null) {
+        return false;
+      }
+      String option = "--require=" + quoted(writePreload(directory));
+      environment.merge(
+          "NODE_OPTIONS", option, (own, added) -> own.contains(added) ? own : own + " " + added);
+      return true;
+    } catch (IOException | InvalidPathException | UnsupportedOperationException e) {
+      return false;
+    }
+  }
+
+  private Optional<Path> directoryFor(String node) {
+    UUID version = UUID.nameUUIDFromBytes((node + WRAPPER + PRELOAD).getBytes(UTF_8));
+    return call.cacheDirectory()
+        .filter(cache -> cache.toString().chars().noneMatch(it -> it == ':' || it < ' '))
+        .map(cache -> cache.resolve("node-" + version));
+  }
+
+  private static Path writePreload(Path directory) throws IOException {
+    Path preload = directory.resolve(PRELOAD_FILE);
+    write(preload, PRELOAD.formatted(quoted(preload)), "rw-r--r--");
+    return preload;
+  }
+
+  /** JavaScript and {@code NODE_OPTIONS} have the same quotes. */
+  private static String quoted(Path file) {
+    return '"' + file.toString().replace("\\", "\\\\").replace("\"", "\\\"") + '"';
   }
 
   private Optional<Path> wrapperOf(String program) {
@@ -127,16 +211,12 @@ final class BlockingNode {
   private Optional<Path> install(String program) {
     try {
       Path node = ProgramSearch.find(program).orElse(null);
-      Path cache = call.cacheDirectory().orElse(null);
-      if (node == null || cache == null || cache.toString().contains(":") || !isRealNode(node)) {
+      Path directory = directoryFor(String.valueOf(node)).orElse(null);
+      if (node == null || directory == null || !isRealNode(node)) {
         return Optional.empty();
       }
-      Path directory =
-          cache.resolve(
-              "node-" + UUID.nameUUIDFromBytes((node + WRAPPER + PRELOAD).getBytes(UTF_8)));
-      Path preload = directory.resolve(PRELOAD_FILE);
+      Path preload = writePreload(directory);
       Path wrapper = directory.resolve(NODE);
-      write(preload, PRELOAD, "rw-r--r--");
       write(
           wrapper,
           WRAPPER.formatted(

@@ -38,8 +38,8 @@ final class CapturedOutput implements AutoCloseable {
     Path out = Path.of(stem + StoredOutput.PIPE_SUFFIX);
     Path err = Path.of(stem + ".err");
     ReusablePipe.create(out, err);
-    this.stdout = new ReusablePipe(out, OutputRelay.STDOUT_CAPACITY);
-    this.stderr = new ReusablePipe(err, 0);
+    this.stdout = new ReusablePipe(out);
+    this.stderr = new ReusablePipe(err);
   }
 
   /** Returns whether the pipes are in a directory, and ready for the next command. */
@@ -55,14 +55,15 @@ final class CapturedOutput implements AutoCloseable {
   }
 
   /** Starts a command, and begins to read. An inherited standard output counts as empty. */
-  Process start(ProcessBuilder command, HeldOutput output, BlockingNode node) throws IOException {
+  Process start(ProcessBuilder command, HeldOutput output, boolean mayBeNode) throws IOException {
+    stdout.enlarge(OutputRelay.stdoutCapacity(mayBeNode));
     printed = output;
     errors.clear();
     if (!command.redirectOutput().equals(ProcessBuilder.Redirect.INHERIT)) {
       command.redirectOutput(stdout.file());
     }
     Process process = command.redirectError(stderr.file()).start();
-    CutCheck check = stdout.check(CutCheck.Writer.of(process, command.command(), node));
+    CutCheck check = stdout.check(new CutCheck.Writer(process.pid(), mayBeNode));
     wasCut = CompletableFuture.supplyAsync(() -> readOutput(output, check), readers);
     errorsRead = CompletableFuture.runAsync(this::readErrors, readers);
     return process;
@@ -72,7 +73,7 @@ final class CapturedOutput implements AutoCloseable {
     try {
       stdout.drainTo(
           bytes -> {
-            check.note(bytes.length);
+            check.note(bytes);
             output.append(bytes);
           });
       return check.mayBeCut();

@@ -106,11 +106,7 @@ public final class CommandRun {
             TypedArguments.starting(showsOutput ? command : node.wrapped(command)),
             showsOutput,
             call.messages()::printError);
-    ProcessBuilder builder = new ProcessBuilder(words).inheritIO();
-    if (!showsOutput) {
-      node.addTo(builder.environment());
-    }
-    return builder;
+    return new ProcessBuilder(words).inheritIO();
   }
 
   /**

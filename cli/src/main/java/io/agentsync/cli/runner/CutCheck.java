@@ -1,62 +1,48 @@
 package io.agentsync.cli.runner;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.agentsync.internal.machine.Pipes;
-import java.io.File;
-import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Notices an output that may have been cut, because its writer does not wait for a full pipe. That
- * is a Node which has bypassed {@link BlockingNode}. An output that just fills the pipe looks the
- * same as a cut one, so this also takes a sign of such a writer. The reader is never paused.
+ * is a Node which {@link BlockingNode} has not reached. An output that just fills the pipe looks
+ * the same as a cut one, so this also takes a sign of such a writer. The reader is never paused.
  */
 final class CutCheck {
 
   /** The size of a read. After a shorter one, the pipe is empty. */
   static final int CHUNK = 64 * 1024;
 
-  /** A full pipe holds less than its capacity if small writes have left pages partly unused. */
+  /** What large writes leave unused in a full pipe. Small ones can waste half of each page. */
   private static final int UNUSED = 8 * 1024;
-
-  private static final Pattern BY_PATH = Pattern.compile("/node(?![\\w./-])");
-  private static final Pattern BY_NAME = Pattern.compile("\\b(node|npx)\\b");
-  private static final Pattern OTHER_PATH =
-      Pattern.compile("\\b(PATH=|nvm\\b|env\\s+-i)|-permission\\s");
-  private static final Pattern INTERPRETER =
-      Pattern.compile("(ba|da|k|z)?sh|python[\\d.]*|perl|ruby");
-
-  /** A program whose first executable argument is another program. */
-  private static final Pattern LAUNCHER =
-      Pattern.compile("env|timeout|time|nice|ionice|nohup|setsid|stdbuf|flock|sudo");
-
-  private static final int LONGEST_SCRIPT = 64 * 1024;
 
   /**
    * The process whose standard output is read.
    *
    * @param mayBeNode backs up the pipe's mode, which Node may restore before the reader has woken
    */
-  record Writer(long pid, BooleanSupplier mayBeNode) {
-
-    static Writer of(Process process, List<String> command, BlockingNode node) {
-      return new Writer(process.pid(), () -> mayBypass(command, node::isWrapper, node::isOnPath));
-    }
-  }
+  record Writer(long pid, boolean mayBeNode) {}
 
   private final int capacity;
   private final InputStream pipe;
   private final Writer writer;
-  private boolean nonBlocking;
   private long total;
-  private long lastFullAt = -1;
+  private long lastLook;
+  private boolean nonBlocking;
+  private boolean sawNode;
+
+  /** Whether the pipe has been filled to its capacity, which only large writes do. */
+  private boolean fillsPages;
+
+  /** Whether the output has continued after the pipe was seen in blocking mode. */
+  private boolean waits;
+
+  /** How much had been written when the pipe was possibly full, until that writer continues. */
+  private long fullAt = -1;
+
+  private long blockingAt = -1;
 
   /** Watches a pipe, and reads nothing from it. */
   CutCheck(int capacity, InputStream pipe, Writer writer) {
@@ -66,16 +52,37 @@ final class CutCheck {
   }
 
   /** Notes one read. Call this immediately, because Node restores the pipe's mode when it exits. */
-  synchronized void note(int count) {
-    total += count;
-    if (count < CHUNK - UNUSED) {
+  synchronized void note(byte[] bytes) {
+    total += bytes.length;
+    if (total - lastLook < CHUNK / 4 && fullAt < 0) {
       return;
     }
-    nonBlocking = nonBlocking || Pipes.hasNonBlockingStdout(writer.pid());
+    lastLook = total;
     int left = available();
-    if (count + left >= capacity - UNUSED) {
-      lastFullAt = total + left;
+    long written = total + left;
+    boolean nonBlockingNow = Pipes.hasNonBlockingStdout(writer.pid());
+    nonBlocking |= nonBlockingNow;
+    // Other programs use the non-blocking mode too, such as ssh, and do wait.
+    sawNode = sawNode || (nonBlockingNow && (writer.mayBeNode() || Pipes.runsNode(writer.pid())));
+    if (blockingAt < 0 && !nonBlockingNow && total >= CHUNK) {
+      blockingAt = written;
     }
+    waits |= blockingAt >= 0 && written > blockingAt + UNUSED;
+
+    int level = bytes.length + left;
+    boolean full = level >= capacity - UNUSED;
+    fillsPages |= full;
+    boolean mayBeFull = full || (!fillsPages && level >= capacity / 2 - UNUSED && hasLines(bytes));
+    if (full || (mayBeFull && (sawNode || writer.mayBeNode()))) {
+      fullAt = written;
+    } else if (written > fullAt && (nonBlockingNow || (fillsPages && written > fullAt + UNUSED))) {
+      fullAt = -1;
+    }
+  }
+
+  /** Without line breaks, a chunk is hardly made of small writes. */
+  private static boolean hasLines(byte[] bytes) {
+    return IntStream.range(0, bytes.length).anyMatch(index -> bytes[index] == '\n');
   }
 
   private int available() {
@@ -86,66 +93,9 @@ final class CutCheck {
     }
   }
 
+  /** A script may print more after its Node has exited, so the cut need not be at the end. */
   synchronized boolean mayBeCut() {
-    return total == lastFullAt && (nonBlocking || writer.mayBeNode().getAsBoolean());
-  }
-
-  /**
-   * Returns whether a command appears to start Node in a way that bypasses the wrapper. It looks at
-   * the program and at an interpreter's script, but not at their arguments, which may be inputs.
-   * This reads files, so ask only if the answer matters.
-   */
-  static boolean mayBypass(
-      List<String> command, Predicate<String> wrapper, BooleanSupplier wrapperOnPath) {
-    if (command.stream().anyMatch(word -> !wrapper.test(word) && isNodeByPath(word))) {
-      return true;
-    }
-    StringBuilder text = new StringBuilder();
-    boolean launched = false;
-    boolean interpreted = false;
-    String previous = "";
-    for (String word : command) {
-      boolean isWrapper = wrapper.test(word);
-      text.append(isWrapper ? "node" : word).append(' ');
-      String name = word.substring(word.lastIndexOf('/') + 1);
-      boolean isOption = word.startsWith("-") || previous.matches("[-+][a-z]*o");
-      if (!interpreted && INTERPRETER.matcher(name).matches()) {
-        interpreted = true;
-      } else if (!interpreted && (LAUNCHER.matcher(name).matches() || word.matches("[A-Z_]+=.*"))) {
-        launched = true;
-      } else if (interpreted ? !isOption : !launched || ProgramSearch.find(word).isPresent()) {
-        text.append(isWrapper ? String.join(" ", optionsAfter(word, command)) : script(word));
-        break;
-      }
-      previous = word;
-    }
-    text.append(' ');
-    return BY_PATH.matcher(text).find()
-        || (BY_NAME.matcher(text).find()
-            && (!wrapperOnPath.getAsBoolean() || OTHER_PATH.matcher(text).find()));
-  }
-
-  private static boolean isNodeByPath(String word) {
-    return word.endsWith("/node") && ProgramSearch.find(word).isPresent();
-  }
-
-  private static List<String> optionsAfter(String program, List<String> command) {
-    return command.stream()
-        .skip(command.indexOf(program) + 1L)
-        .takeWhile(it -> it.startsWith("-"))
-        .toList();
-  }
-
-  private static String script(String word) {
-    File file = ProgramSearch.find(word).map(Path::toFile).orElse(new File(word));
-    if (!file.isFile()) {
-      return "";
-    }
-    try (InputStream in = new FileInputStream(file)) {
-      String text = new String(in.readNBytes(LONGEST_SCRIPT), UTF_8);
-      return text.contains("\0") ? "" : text;
-    } catch (IOException e) {
-      return "";
-    }
+    return fullAt >= 0
+        && (sawNode || (nonBlocking && total == fullAt) || (writer.mayBeNode() && !waits));
   }
 }

@@ -60,7 +60,7 @@ final class OutputRelay implements AutoCloseable {
    * The kernel may leave half of each page unused, so this is the capacity at which a full pipe
    * holds more than a small result. For a larger one, see {@link CutCheck}.
    */
-  static final int STDOUT_CAPACITY = 2 * TextSource.LONGEST;
+  private static final int STDOUT_CAPACITY = 2 * TextSource.LONGEST;
 
   /** No more than necessary, because Linux gives all pipes of a user 64 MiB together. */
   private static final int STDERR_CAPACITY = StderrTail.SIZE;
@@ -106,6 +106,11 @@ final class OutputRelay implements AutoCloseable {
     this.lastReader = new FileInputStream(pipe.toFile());
   }
 
+  /** A Node that may not wait gets the largest pipe that Linux allows by default. */
+  static int stdoutCapacity(boolean mayBeNode) {
+    return mayBeNode ? 2 * STDOUT_CAPACITY : STDOUT_CAPACITY;
+  }
+
   /** Shows a command's standard error to an observer, and passes it on. */
   static OutputRelay ofStderr(Invocation call, ProcessBuilder command, Consumer<byte[]> observer)
       throws IOException {
@@ -134,15 +139,15 @@ final class OutputRelay implements AutoCloseable {
       ProcessBuilder command,
       Consumer<byte[]> observer,
       Path rescue,
-      Redirect rest)
+      Redirect rest,
+      int capacity)
       throws IOException {
     Path pipe = TemporaryFiles.directory(call).resolve("stdout" + StoredOutput.PIPE_SUFFIX);
     try {
       Process standby = standby(pipe, "1", "2", rescue.toString()).redirectOutput(rest).start();
       awaitOpen(standby.getErrorStream(), pipe);
       OutputRelay relay =
-          new OutputRelay(
-              pipe, STDOUT_CAPACITY, standby, observer, OutputStream.nullOutputStream());
+          new OutputRelay(pipe, capacity, standby, observer, OutputStream.nullOutputStream());
       command.redirectOutput(pipe.toFile());
       return relay;
     } catch (IOException e) {
@@ -205,7 +210,7 @@ final class OutputRelay implements AutoCloseable {
 
   private void observe(byte[] bytes) {
     if (bytes.length > 0) {
-      check.ifPresent(it -> it.note(bytes.length));
+      check.ifPresent(it -> it.note(bytes));
       observer.accept(bytes);
     }
   }

@@ -20,6 +20,7 @@ public final class PrintedResult implements CommandResult {
 
   private final Invocation call;
   private final String agent;
+  private final List<String> words;
   private final boolean ofStep;
   private final StderrTail tail = new StderrTail();
   private Optional<SpooledText> text = Optional.empty();
@@ -33,29 +34,30 @@ public final class PrintedResult implements CommandResult {
   private Optional<String> doubt = Optional.empty();
 
   private Optional<String> signalBeforeEnd = Optional.empty();
-  private List<String> words = List.of();
+  private boolean mayBeNode;
   private boolean delivered;
 
-  private PrintedResult(Invocation call, String agent, boolean ofStep) {
+  private PrintedResult(Invocation call, String agent, List<String> words, boolean ofStep) {
+    this.words = words;
     this.call = call;
     this.agent = agent;
     this.ofStep = ofStep;
   }
 
-  public static PrintedResult ofExec(Invocation call, String agent) {
-    return new PrintedResult(call, agent, false);
+  public static PrintedResult ofExec(Invocation call, String agent, List<String> command) {
+    return new PrintedResult(call, agent, command, false);
   }
 
   /** A step's result may be blank, and what is not delivered never reaches standard output. */
-  public static PrintedResult ofStep(Invocation call, String agent) {
-    return new PrintedResult(call, agent, true);
+  public static PrintedResult ofStep(Invocation call, String agent, List<String> command) {
+    return new PrintedResult(call, agent, command, true);
   }
 
   @Override
   public void beforeCommand(ProcessBuilder command) throws IOException {
     SpooledText spool = new SpooledText(call, "its standard output");
     text = Optional.of(spool);
-    words = command.command();
+    mayBeNode = new BlockingNode(call).addTo(command.environment(), words);
     Consumer<byte[]> observer = spool::append;
     relay =
         Optional.of(
@@ -64,13 +66,14 @@ public final class PrintedResult implements CommandResult {
                 command,
                 observer.andThen(tail::append),
                 spool.file(),
-                ofStep ? Redirect.DISCARD : Redirect.INHERIT));
+                ofStep ? Redirect.DISCARD : Redirect.INHERIT,
+                OutputRelay.stdoutCapacity(mayBeNode)));
     witness = Optional.of(new SignalWitness());
   }
 
   @Override
   public void commandStarted(Process command) {
-    relay.orElseThrow().startChecking(CutCheck.Writer.of(command, words, new BlockingNode(call)));
+    relay.orElseThrow().startChecking(new CutCheck.Writer(command.pid(), mayBeNode));
   }
 
   @Override

@@ -22,17 +22,25 @@ final class ReusablePipe implements AutoCloseable {
 
   private final Path path;
   private final FileInputStream reader;
-  private final int capacity;
+  private int capacity = CHUNK;
+  private int wanted = CHUNK;
   private final byte[] buffer = new byte[CHUNK];
 
-  /** Opens an existing pipe, and enlarges it if it is to hold more than usual. */
-  ReusablePipe(Path path, int wantedCapacity) throws IOException {
+  /** Opens an existing pipe. */
+  ReusablePipe(Path path) throws IOException {
     this.path = path;
     // Without a writer, opening the pipe for reading would block.
     try (RandomAccessFile unused = new RandomAccessFile(path.toFile(), "rw")) {
       this.reader = new FileInputStream(path.toFile());
     }
-    this.capacity = wantedCapacity > CHUNK ? Pipes.enlarge(path, wantedCapacity) : CHUNK;
+  }
+
+  /** Enlarges the pipe, unless that has been tried before. */
+  void enlarge(int wantedCapacity) {
+    if (wantedCapacity > wanted) {
+      wanted = wantedCapacity;
+      capacity = Pipes.enlarge(path, wantedCapacity);
+    }
   }
 
   /** Creates named pipes that only this user can open. */

@@ -55,6 +55,8 @@ class OutputSizesTest {
           .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
           .toString();
 
+  private static final String PRINT_AND_EXIT = "console.log('x'.repeat(2 << 20)); process.exit(0)";
+
   enum Runner {
     EXEC,
     STEP,
@@ -155,9 +157,8 @@ class OutputSizesTest {
   @EnumSource
   void nodeLosesNothingByExiting(Runner runner) {
     Installed.assumeInstalled("node");
-    String script = "console.log('x'.repeat(2 << 20)); process.exit(0)";
 
-    assertThat(stored(runner, "node", "-e", script).length()).isEqualTo(2048 * KIB + 1);
+    assertThat(stored(runner, "node", "-e", PRINT_AND_EXIT).length()).isEqualTo(2048 * KIB + 1);
   }
 
   @ParameterizedTest
@@ -173,19 +174,51 @@ class OutputSizesTest {
 
   @Test
   void nodeByItsFullPathLosesNothing() {
-    Installed.assumeInstalled("node");
-    String node = stored(Runner.STEP, "node", "-p", "process.execPath").strip();
-    String script = "console.log('x'.repeat(2 << 20)); process.exit(0)";
+    String node = node();
 
-    assertThat(stored(Runner.STEP, node, "-e", script).length()).isEqualTo(2048 * KIB + 1);
+    assertThat(stored(Runner.STEP, node, "-e", PRINT_AND_EXIT).length()).isEqualTo(2048 * KIB + 1);
+  }
+
+  private String node() {
+    Installed.assumeInstalled("node");
+    return stored(Runner.STEP, "node", "-p", "process.execPath").strip();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void nodeByItsFullPathInAScriptLosesNothing(Runner runner) {
+    String script = node() + " -e \"$0\"; echo end >/dev/stdout";
+
+    assertThat(stored(runner, "sh", "-c", script, PRINT_AND_EXIT).length())
+        .isEqualTo(2048 * KIB + 5);
+  }
+
+  @Test
+  void aNodeThatNodeStartsLosesNothing() {
+    Installed.assumeInstalled("node");
+    String parent =
+        "child_process.spawn(process.execPath, ['-e', process.argv[1]], {stdio: 'inherit'})";
+
+    assertThat(stored(Runner.STEP, "node", "-e", parent, PRINT_AND_EXIT).length())
+        .isEqualTo(2048 * KIB + 1);
+  }
+
+  @Test
+  void nodeByItsFullPathDoesNotPassThePreloadOn() {
+    assertThat(stored(Runner.STEP, "sh", "-c", node() + " -p process.env.NODE_OPTIONS"))
+        .doesNotContain("require");
+  }
+
+  @Test
+  void otherCommandsGetNoPreload() {
+    assertThat(stored(Runner.STEP, "env")).doesNotContain("--require");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"%s", "env -i PATH=$(dirname %s) node"})
   @NeedsProc
   void aNodeThatBypassesTheWrapperIsNeverStoredCut(String start) throws IOException {
-    Installed.assumeInstalled("node");
-    String node = stored(Runner.STEP, "node", "-p", "process.execPath").strip();
+    String node = node();
     Path script =
         Files.writeString(
             directory.resolve("work.sh"),

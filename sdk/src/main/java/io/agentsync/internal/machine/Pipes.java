@@ -32,6 +32,23 @@ public final class Pipes {
   }
 
   /**
+   * Returns whether a process is Node, or has started one from its main thread. This has to be
+   * quicker than Node's exit, so it does not list all processes. Only Linux shows that.
+   */
+  public static boolean runsNode(long pid) {
+    if (ProcFiles.SYSTEM.link(pid + "/exe").matches(".*/node(js)?")) {
+      return true;
+    }
+    for (String child :
+        ProcFiles.words(ProcFiles.SYSTEM.text(pid + "/task/" + pid + "/children"))) {
+      if (runsNode(Long.parseLong(child))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
    * Returns whether this process's standard output is an unnamed pipe or a socket, and waits for
    * its reader. A write to it then fails only if the reader has gone. Only Linux shows that.
    */

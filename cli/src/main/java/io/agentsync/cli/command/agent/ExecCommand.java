@@ -259,7 +259,7 @@ public final class ExecCommand extends Subcommand<Integer> {
 
   private CommandResult result() {
     if (stdout) {
-      return PrintedResult.ofExec(call, agent);
+      return PrintedResult.ofExec(call, agent, command);
     }
     return textFile
         .map(this::textResult)

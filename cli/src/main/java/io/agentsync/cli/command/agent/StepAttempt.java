@@ -147,7 +147,7 @@ final class StepAttempt {
             /* stopWhenEnded= */ true,
             ExecJob.KILL_AFTER,
             CommandRun.AfterSignal.LEAVE_UNDONE);
-    try (CommandResult result = PrintedResult.ofStep(call, id);
+    try (CommandResult result = PrintedResult.ofStep(call, id, input.command());
         ExecStderr stderr = new ExecStderr(call, result::endOfOutput)) {
       CommandRun own = new CommandRun(call, synchronizer, settings, result, stderr);
       // The command has the file open by then, and SIGKILL would leave the file behind.

@@ -73,6 +73,10 @@ final class StepInput implements AutoCloseable {
     return texts(digest, TypedArguments.inThisLocale(command));
   }
 
+  List<String> command() {
+    return command;
+  }
+
   /** Prepares the command, which can read nothing but this input from its standard input. */
   ProcessBuilder builder() {
     return CommandRun.builder(call, command, false)
