@@ -13,7 +13,6 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -73,6 +72,7 @@ final class NodeStart {
 
   private static final int LONGEST_SCRIPT = 64 * 1024;
   private static final int MOST_WORDS = 1000;
+  private static final int MOST_SEARCHES = 50;
 
   /**
    * What one text shows.
@@ -105,6 +105,8 @@ final class NodeStart {
   private final Map<String, String> environment;
   private final Map<Name, Found> files = new ConcurrentHashMap<>();
   private final Map<String, Set<Sign>> programs = new ConcurrentHashMap<>();
+  private int searches;
+  private Set<String> onPath = Set.of();
 
   NodeStart(Map<String, String> environment) {
     this.environment = environment;
@@ -178,7 +180,7 @@ final class NodeStart {
     Set<Sign> signs = EnumSet.noneOf(Sign.class);
     Queue<Found> unread = new ArrayDeque<>();
     unread.add(new Found(Text.of(start), "."));
-    unread.add(read(ProgramSearch.find(program).map(Path::toFile).orElse(new File(program)), true));
+    unread.add(read(fileOf(program), true));
     Set<Name> seen = new HashSet<>();
     for (Found next = unread.poll(); next != null; next = unread.poll()) {
       signs.addAll(next.text().signs());
@@ -205,12 +207,19 @@ final class NodeStart {
     if (word.endsWith("/node") && isNode(new File(word))) {
       return new Found(Text.of(word), ".");
     }
+    File file = fileOf(word);
     return read(
-        ProgramSearch.find(word)
-            .map(Path::toFile)
-            .or(() -> Optional.of(new File(word)).filter(File::isFile))
-            .orElse(new File(name.beside(), word)),
-        SCRIPT_NAME.matcher(word).matches());
+        file.isFile() ? file : new File(name.beside(), word), SCRIPT_NAME.matcher(word).matches());
+  }
+
+  /** Inputs bring new words for every command, and searching the PATH for each would be slow. */
+  private synchronized File fileOf(String word) {
+    if (++searches == MOST_SEARCHES) {
+      onPath = ProgramSearch.names();
+    }
+    return searches >= MOST_SEARCHES && !onPath.contains(word)
+        ? new File(word)
+        : ProgramSearch.find(word).map(Path::toFile).orElse(new File(word));
   }
 
   private static Found read(File file, boolean isScript) {
