@@ -12,10 +12,10 @@ _sync_diag_options() {
     diagnose) echo "--all --color --fix --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version --yes" ;;
     doctor) echo "--color --help --job --json --no-input --outfile --output --quiet --run --sql --store --strict --verbose --version" ;;
     excuse) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
-    exec) echo "--capability --color --deliver-to --help --job --json --keep-stderr --kill-after --no-input --no-keep-stderr --outfile --output --payload --quiet --role --run --stdout --stop-when-ended --store --text-file --verbose --version" ;;
+    exec) echo "--capability --changed --color --deliver-to --help --job --json --keep-stderr --kill-after --no-input --no-keep-stderr --outfile --output --payload --quiet --role --run --stdout --stop-when-ended --store --text-file --verbose --version" ;;
     explain) echo "--agent --color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     extend) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
-    fanout) echo "--at-a-time --at-least --color --dry-run --fail-fast --files --help --job --json --no-input --no-stdin --null --outfile --output --quiet --results-dir --run --stdin --store --timeout --verbose --version -I" ;;
+    fanout) echo "--at-a-time --at-least --changed --color --dry-run --fail-fast --files --help --job --json --no-input --no-stdin --null --outfile --output --quiet --results-dir --run --stdin --store --timeout --verbose --version -I" ;;
     force) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
     gather) echo "--agent --at-least --color --expect --fail-fast --from --help --job --json --loss-grace --no-input --outfile --output --quiet --quorum --results-dir --retry-grace --run --store --timeout --verbose --version" ;;
     heartbeat) echo "--color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
@@ -29,11 +29,11 @@ _sync_diag_options() {
     register) echo "--capability --color --help --job --json --meta --no-input --outfile --output --quiet --role --run --store --verbose --version" ;;
     registry) echo "--capability --color --help --job --json --liveness --no-input --outfile --output --quiet --run --stale-after --status --store --verbose --version" ;;
     reopen) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
-    resume) echo "--color --help --job --json --keep-stderr --no-input --no-keep-stderr --outfile --output --quiet --run --store --verbose --version" ;;
+    resume) echo "--changed --color --help --job --json --keep-stderr --no-input --no-keep-stderr --outfile --output --quiet --run --store --verbose --version" ;;
     setup) echo "--allow --color --dry-run --help --job --json --no-input --outfile --output --quiet --remove --run --store --user --verbose --version" ;;
     stats) echo "--changes --check --color --fail-after --forget-after --help --job --json --no-input --outfile --output --quiet --require-alive --run --since --store --verbose --version --warn-after" ;;
     status) echo "--action --color --expect --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
-    step) echo "--color --help --job --json --no-input --outfile --output --quiet --run --stdin --store --timeout --verbose --version" ;;
+    step) echo "--changed --color --help --job --json --no-input --outfile --output --quiet --run --stdin --store --timeout --verbose --version" ;;
     sync) echo "--agent --at-least --color --fail-fast --help --job --json --loss-grace --no-input --outfile --output --payload --quiet --quorum --round --run --status --store --timeout --verbose --version --with" ;;
     wait) echo "--color --help --job --json --no-input --outfile --output --quiet --results-dir --run --store --timeout --verbose --version" ;;
     withdraw) echo "--agent --color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
@@ -49,6 +49,7 @@ _sync_diag_values() {
     --at-a-time) echo "?" ;;
     --at-least) echo "?" ;;
     --capability) echo "?" ;;
+    --changed) echo "keep repeat" ;;
     --color) echo "always auto never" ;;
     --count) echo "?" ;;
     --deliver-to) echo "?" ;;

@@ -63,6 +63,7 @@ class EditedResultsTest {
             "fanout",
             "f",
             to.option,
+            "--changed=keep",
             "sh",
             "-c",
             "cat \"$0\"",

@@ -234,7 +234,10 @@ class OutfileProcessesTest {
   }
 
   private static String[] batch(Path tree) {
-    return Tool.plus(BATCH, tree.resolve("day").toString());
+    List<String> words = new ArrayList<>(List.of(BATCH));
+    words.add(1, "--changed=keep");
+    words.add(tree.resolve("day").toString());
+    return words.toArray(String[]::new);
   }
 
   private static void run(Path tree, String... arguments) {
