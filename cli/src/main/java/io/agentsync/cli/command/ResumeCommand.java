@@ -35,8 +35,8 @@ import picocli.CommandLine.Spec;
         """
         Requires --job or $$AGENT_SYNC_JOB. Start a job's script with `resume -- COMMAND`. Whatever
         goes wrong, you can then fix it and run the same line again, and only the missing work is
-        repeated. If you have edited a file that a stage with stored results names, add --changed keep
-        or --changed repeat.
+        repeated. If your fix changes a file that made some of the stored results, such as a
+        stage's script, add --changed keep or --changed repeat.
 
         `resume` wraps the one script that starts a whole job. For the members of a team, which
         run side by side, use `exec` or `phases`.

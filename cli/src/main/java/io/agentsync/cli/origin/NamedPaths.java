@@ -20,6 +20,7 @@ final class NamedPaths {
 
   private final Path directory;
   private final List<Path> searchPath = new ArrayList<>();
+  private final Map<String, Optional<Path>> byWord = new ConcurrentHashMap<>();
   private final Map<Path, Boolean> searched = new ConcurrentHashMap<>();
 
   NamedPaths(Invocation call) {
@@ -38,7 +39,12 @@ final class NamedPaths {
     if (!word.contains("/") && at == TypedArguments.positionOfProgram(words)) {
       return Optional.empty();
     }
-    return resolve(nameIn(word)).filter(it -> !isSpecial(it.normalize()) && !isInstalled(it));
+    return byWord.computeIfAbsent(word, this::find);
+  }
+
+  private Optional<Path> find(String word) {
+    return resolve(nameIn(word))
+        .filter(it -> !isSpecial(it.normalize().toString()) && !isInstalled(it));
   }
 
   /** Returns the value in {@code --option=VALUE}, or else the whole word. */
@@ -55,8 +61,8 @@ final class NamedPaths {
   }
 
   /** The files in /dev/shm are as ordinary as any. */
-  private static boolean isSpecial(Path path) {
-    return path.startsWith("/proc") || (path.startsWith("/dev") && !path.startsWith("/dev/shm"));
+  private static boolean isSpecial(String name) {
+    return name.startsWith("/proc/") || (name.startsWith("/dev/") && !name.startsWith("/dev/shm/"));
   }
 
   /** The Python of a virtual environment is a link to an installed program. */

@@ -23,7 +23,7 @@ class CommandReferenceTest {
   /** What the help writes as plain text, but Markdown should show as code. */
   private static final Pattern CODE =
       Pattern.compile(
-          "`[^`]+`|(?<![\\w-])(?:-o (?:jsonl?|html|nagios)|--?[a-z][a-z-]*|\\$[A-Z_]+|~/[\\w./-]*\\w"
+          "`[^`]+`|(?<![\\w-])(?:-o (?:jsonl?|html|nagios)|--changed (?:keep|repeat)|--?[a-z][a-z-]*|\\$[A-Z_]+|~/[\\w./-]*\\w"
               + "|ID#N|@FILE|TERM=dumb|-(?= ))");
 
   private static final String INTRODUCTION =
@@ -93,7 +93,11 @@ class CommandReferenceTest {
   }
 
   private void row(String term, String meaning) {
-    page.append("| ").append(term).append(" | ").append(markdown(meaning)).append(" |\n");
+    page.append("| ")
+        .append(term.replace("|", "\\|"))
+        .append(" | ")
+        .append(markdown(meaning))
+        .append(" |\n");
   }
 
   /** Appends a paragraph, wrapped at 120 columns. */

@@ -168,14 +168,15 @@ class ChangedFilesTest {
     assertThat(ran.json().get("results")).isEmpty();
   }
 
-  @Test
-  void aLargeResultSurvivesAStop() {
+  @ParameterizedTest
+  @EnumSource(names = {"STEP", "FANOUT"})
+  void aLargeResultSurvivesAStop(Kind kind) {
     String large = "yes | head -c 400000";
-    project.stage(Kind.STEP, List.of("sh", project.script(large)));
+    project.stage(kind, List.of("sh", project.script(large)));
     List<String> edited = List.of("sh", project.script(large + " # edited"));
-    project.stage(Kind.STEP, edited);
+    assertThat(project.stage(kind, edited).code()).isEqualTo(2);
 
-    assertThat(project.stage(Kind.STEP, edited, "--changed=keep").out()).hasSize(400_000);
+    assertThat(project.stage(kind, edited, "--changed=keep").out()).hasSize(400_000);
   }
 
   @Test

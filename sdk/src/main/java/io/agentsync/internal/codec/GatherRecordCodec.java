@@ -26,6 +26,7 @@ import io.agentsync.internal.syncpoint.RunMark;
 import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.Origin;
 import io.agentsync.model.text.SentSubclass;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
@@ -175,6 +176,7 @@ public final class GatherRecordCodec {
     boolean optional = in.optionalFlag("optional");
     FieldReader value = in.findObject("value");
     ResultReference reference = value == null ? null : reference(value, subclasses);
+    Origin origin = OriginCodec.readOrigin(in);
     return new Deliver(
         op,
         agent,
@@ -183,7 +185,8 @@ public final class GatherRecordCodec {
         failure(in.findObject("failure")),
         in.moment(),
         ErrorDetailCodec.read(in),
-        optional);
+        optional,
+        origin);
   }
 
   private static ResultReference reference(FieldReader in, List<SentSubclass> subclasses)
@@ -251,6 +254,7 @@ public final class GatherRecordCodec {
       out.put("command", it.task().command()).putIfTrue("stops", it.task().stops());
     } else if (record instanceof Deliver it) {
       writeResult(begin(out, "deliver", it).put("agent", it.agent()), it);
+      OriginCodec.write(out, it.origin());
       it.failure().ifPresent(failure -> write(out, failure));
     } else if (record instanceof Lead it) {
       GatherPlan plan = it.plan();

@@ -11,7 +11,6 @@ import io.agentsync.model.report.StageCall;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -29,9 +28,8 @@ final class OriginCodec {
   /** Reads the rest of an evidence record, or returns null if that is about something else. */
   static @Nullable OriginRecord readEvidence(String op, String agent, FieldReader in)
       throws DamagedRecordException {
-    Optional<String> files = in.optionalText("files");
-    if (files.isPresent()) {
-      Origin origin = new Origin(in.optionalText("directory"), files(files.get()));
+    Origin origin = readOrigin(in);
+    if (!origin.isEmpty()) {
       return new MadeFrom(op, agent, origin, in.moment());
     }
     Optional<String> environment = in.optionalText("environment");
@@ -40,6 +38,14 @@ final class OriginCodec {
     }
     StageCall call = new StageCall(in.number("resumed"), environment.get());
     return new Called(op, agent, in.optionalFlag("ofLead"), call, in.moment());
+  }
+
+  static Origin readOrigin(FieldReader in) throws DamagedRecordException {
+    Optional<String> files = in.optionalText("files");
+    Optional<String> directory = in.optionalText("directory");
+    return files.isEmpty() && directory.isEmpty()
+        ? Origin.NONE
+        : new Origin(directory, files.isEmpty() ? Map.of() : files(files.get()));
   }
 
   static Revise readRevise(FieldReader in) throws DamagedRecordException {
@@ -53,7 +59,7 @@ final class OriginCodec {
 
   private static Map<Integer, NamedFile> files(String text) throws DamagedRecordException {
     Map<Integer, NamedFile> files = new HashMap<>();
-    for (String file : text.isEmpty() ? new String[0] : text.split(" ", -1)) {
+    for (String file : text.split(" ", -1)) {
       int mark = Math.max(file.indexOf(READ), file.indexOf(WRITTEN));
       try {
         files.put(
@@ -66,16 +72,22 @@ final class OriginCodec {
     return files;
   }
 
+  static void write(FieldWriter out, Origin origin) {
+    if (!origin.files().isEmpty()) {
+      StringBuilder files = new StringBuilder();
+      for (Map.Entry<Integer, NamedFile> file : new TreeMap<>(origin.files()).entrySet()) {
+        files.append(files.isEmpty() ? "" : " ").append(file.getKey());
+        files.append(file.getValue().written() ? WRITTEN : READ).append(file.getValue().digest());
+      }
+      out.put("files", files.toString());
+    }
+    out.put("directory", origin.directory());
+  }
+
   /** Writes all fields but the time. */
   static void write(FieldWriter out, OriginRecord record) {
     if (record instanceof MadeFrom it) {
-      StringJoiner files = new StringJoiner(" ");
-      new TreeMap<>(it.origin().files())
-          .forEach(
-              (word, file) ->
-                  files.add("" + word + (file.written() ? WRITTEN : READ) + file.digest()));
-      out.put("kind", "evidence").put("op", it.op()).put("agent", it.agent());
-      out.put("files", files.toString()).put("directory", it.origin().directory());
+      write(out.put("kind", "evidence").put("op", it.op()).put("agent", it.agent()), it.origin());
     } else if (record instanceof Called it) {
       out.put("kind", "evidence").put("op", it.op()).put("agent", it.agent());
       out.put("environment", it.call().environment()).put("resumed", it.call().run());

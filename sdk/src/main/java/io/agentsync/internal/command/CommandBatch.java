@@ -1,9 +1,9 @@
 package io.agentsync.internal.command;
 
+import io.agentsync.internal.delivery.Courier;
 import io.agentsync.internal.delivery.DelayedWrites;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.rerun.StageRerun;
-import io.agentsync.model.report.Origin;
 import io.agentsync.model.text.WorkerLabels;
 import java.time.Duration;
 import java.util.List;
@@ -43,11 +43,8 @@ public interface CommandBatch {
 
   /** Runs the command for one input, and returns its result. */
   interface Worker {
-    Output run(String worker, int index) throws CommandFailure, InterruptedException;
+    Courier.Made run(String worker, int index) throws CommandFailure, InterruptedException;
   }
-
-  /** The result of a command, and what it is made from. */
-  record Output(Object result, Origin origin) {}
 
   Plan plan();
 

@@ -70,6 +70,14 @@ public final class Courier {
 
   private static final Receipt EXPIRED = Receipt.late();
 
+  /** The origin of a command's result shares its record up to these sizes, which saves a write. */
+  private static final int SMALL_RESULT = ResultLimits.IN_RECORD / 2;
+
+  private static final int FEW_FILES = 100;
+
+  /** The result of a command, and what it is made from (JOB-16). */
+  public record Made(Object result, Origin origin) {}
+
   /** The gather, and the means to reach it. */
   @SuppressWarnings("exports")
   public record Route(
@@ -308,15 +316,19 @@ public final class Courier {
   /** Like the other form, with the synchronizer's way of writing results. */
   @SuppressWarnings("exports")
   public Delivery deliver(@Nullable Object result, ResultWriter writer) {
-    return route
-        .arrivals()
-        .attempt(
-            id,
-            worker,
-            () ->
-                send(
-                    GatherRecordCodec.content(
-                        worker, result, writer.allowingLarge(values.areOffered()))));
+    return route.arrivals().attempt(id, worker, () -> send(content(result, writer)));
+  }
+
+  private Content content(@Nullable Object result, ResultWriter writer) {
+    if (!(result instanceof Made made)) {
+      return GatherRecordCodec.content(worker, result, writer.allowingLarge(values.areOffered()));
+    }
+    Content content = content(made.result(), writer);
+    if (content.bytes() <= SMALL_RESULT && made.origin().files().size() <= FEW_FILES) {
+      return content.madeFrom(made.origin());
+    }
+    recordOrigin(made.origin());
+    return content;
   }
 
   /** Delivers a failure. If a command's own wait has just failed, the message says why. */
@@ -464,7 +476,10 @@ public final class Courier {
       return EXPIRED;
     }
     Receipt receipt =
-        append(session, new Content(Optional.of(reference), content.bytes(), Optional.empty()));
+        append(
+            session,
+            new Content(Optional.of(reference), content.bytes(), Optional.empty())
+                .madeFrom(content.origin()));
     if (receipt.status() == Delivery.Status.ALREADY_DELIVERED
         || receipt.status() == Delivery.Status.TOO_LARGE) {
       ResultValueWriter.discard(values, reference.id());

@@ -67,7 +67,8 @@ public enum SyncPointJournals implements JournalKind<SyncRecord, SyncPoint> {
           it.failure(),
           it.at(),
           ErrorDetail.NONE,
-          it.optional());
+          it.optional(),
+          it.origin());
     }
     if (record instanceof Arrive it
         && it.payload().isPresent()

@@ -5,7 +5,6 @@ import io.agentsync.internal.agent.FutureResults;
 import io.agentsync.internal.agent.JoinedAgent;
 import io.agentsync.internal.agent.Need;
 import io.agentsync.internal.agent.WorkerBlock;
-import io.agentsync.internal.command.CommandBatch;
 import io.agentsync.internal.command.CommandFailure;
 import io.agentsync.internal.delivery.Courier;
 import io.agentsync.internal.delivery.FailureLog;
@@ -137,11 +136,9 @@ final class FanOutWorker {
         deliver(
             () -> {
               Object returned = callBlock(onInterrupt);
-              if (returned instanceof CommandBatch.Output output) {
-                if (!output.origin().isEmpty()) {
-                  block.courier().recordOrigin(output.origin());
-                }
-                returned = output.result();
+              if (returned instanceof Courier.Made made) {
+                result.set(work.results().stored(name, made.result()));
+                return new Courier.Made(Objects.requireNonNull(result.get()), made.origin());
               }
               if (returned != null || !joined.need.wasStopped()) {
                 result.set(work.results().stored(name, returned));

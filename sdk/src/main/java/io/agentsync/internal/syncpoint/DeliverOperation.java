@@ -8,6 +8,7 @@ import io.agentsync.model.Delivery.Status;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
+import io.agentsync.model.report.Origin;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Instant;
@@ -44,7 +45,8 @@ public record DeliverOperation(
       long bytes,
       Optional<StoredFailure> failure,
       ErrorDetail detail,
-      boolean optional) {
+      boolean optional,
+      Origin origin) {
     public Content(Optional<StoredPayload> result, long bytes, Optional<StoredFailure> failure) {
       this(result, bytes, failure, ErrorDetail.NONE);
     }
@@ -54,12 +56,17 @@ public record DeliverOperation(
         long bytes,
         Optional<StoredFailure> failure,
         ErrorDetail detail) {
-      this(result, bytes, failure, detail, false);
+      this(result, bytes, failure, detail, false, Origin.NONE);
     }
 
     /** Returns the same result, to be delivered only if the journal has room for it. */
     public Content ifThereIsRoom() {
-      return new Content(result, bytes, failure, detail, true);
+      return new Content(result, bytes, failure, detail, true, origin);
+    }
+
+    /** Returns the same result, with what it is made from. */
+    public Content madeFrom(Origin other) {
+      return new Content(result, bytes, failure, detail, optional, other);
     }
 
     private boolean isByReference() {
@@ -214,7 +221,16 @@ public record DeliverOperation(
             ? it.detail()
             : it.detail().brief();
     Deliver record =
-        new Deliver(op, worker, it.result(), it.bytes(), it.failure(), now, detail, it.optional());
+        new Deliver(
+            op,
+            worker,
+            it.result(),
+            it.bytes(),
+            it.failure(),
+            now,
+            detail,
+            it.optional(),
+            it.origin());
     return it.optional() || gather.map(known -> known.room.hasRoomFor(record)).orElse(true)
         ? record
         : new Deliver(op, worker, Optional.empty(), 0, Optional.of(record.refusal()), now);

@@ -508,6 +508,9 @@ public final class Gather extends Generation {
     if (failure.isEmpty() && origins().held.containsKey(worker)) {
       origins().forget(worker);
     }
+    if (failure.isEmpty() && !record.origin().isEmpty() && !results.hasResultOf(worker)) {
+      origins().add(worker, record.origin());
+    }
     boolean tooLarge =
         receipt == Status.RECORDED && failure.filter(ResultLimits::isRefusal).isPresent();
     room.note(record, failure.isPresent(), tooLarge);

@@ -4,6 +4,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Moment;
+import io.agentsync.model.report.Origin;
 import io.agentsync.model.text.StoredPayload;
 import java.util.Optional;
 import java.util.Set;
@@ -59,6 +60,7 @@ public sealed interface GatherRecord extends SyncRecord
    * @param payload the result; empty for a failure, or a success without a result
    * @param bytes the size of the result (G-10)
    * @param optional whether the record counts for nothing if the journal has no room for its result
+   * @param origin what the result is made from, unless an {@link OriginRecord} says that (JOB-16)
    */
   record Deliver(
       String op,
@@ -68,8 +70,22 @@ public sealed interface GatherRecord extends SyncRecord
       Optional<StoredFailure> failure,
       Moment at,
       ErrorDetail detail,
-      boolean optional)
+      boolean optional,
+      Origin origin)
       implements GatherRecord {
+
+    public Deliver(
+        String op,
+        String agent,
+        Optional<StoredPayload> payload,
+        long bytes,
+        Optional<StoredFailure> failure,
+        Moment at,
+        ErrorDetail detail,
+        boolean optional) {
+      this(op, agent, payload, bytes, failure, at, detail, optional, Origin.NONE);
+    }
+
     public Deliver(
         String op,
         String agent,

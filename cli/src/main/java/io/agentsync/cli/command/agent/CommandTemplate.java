@@ -1,5 +1,6 @@
 package io.agentsync.cli.command.agent;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -26,7 +27,9 @@ record CommandTemplate(List<String> words, String placeholder) {
 
   /** Returns the words with an input in place of each placeholder. */
   List<String> with(String input) {
-    return words.stream().map(word -> word.replace(placeholder, input)).toList();
+    List<String> replaced = new ArrayList<>(words);
+    replaced.replaceAll(word -> word.replace(placeholder, input));
+    return replaced;
   }
 
   boolean hasPlaceholder() {

@@ -258,7 +258,7 @@ final class FanoutRun implements CommandBatch {
     }
   }
 
-  private Output work(BatchRunner runner, String worker, int at)
+  private Courier.Made work(BatchRunner runner, String worker, int at)
       throws CommandFailure, InterruptedException {
     FanoutInput input = inputs.get(at);
     boolean success = false;
@@ -284,7 +284,7 @@ final class FanoutRun implements CommandBatch {
         printedAny = true;
       }
       success = true;
-      return new Output(result, origin);
+      return new Courier.Made(result, origin);
     } catch (CommandFailure e) {
       e.unusable().ifPresent(why -> unusable.put(worker, why));
       throw e;
