@@ -60,7 +60,7 @@ class GeneratedEditsTest {
   void job16_aRunPrintsTheAnswersOfTheModel_orStops(long seed) throws IOException {
     project = new Project(directory);
     random = new Random(seed);
-    kind = Kind.values()[(int) (seed % Kind.values().length)];
+    kind = List.of(Kind.values()).get(Math.floorMod(seed, Kind.values().length));
     project.script("echo $1 >>\"$4\"; echo $1 $(cat \"$2\" \"$3\")");
     edit("prompt");
     INPUTS.forEach(this::edit);

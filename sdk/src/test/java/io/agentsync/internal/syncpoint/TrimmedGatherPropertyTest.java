@@ -252,7 +252,7 @@ class TrimmedGatherPropertyTest {
 
     /** A worker whose result is held back fails, as in a stage that stops (JOB-16). */
     private void revise(List<String> team) {
-      How how = How.values()[random.nextInt(How.values().length)];
+      How how = List.of(How.values()).get(random.nextInt(How.values().length));
       add(new Revise(op(), newest().number(), how, Set.copyOf(team), now()));
       if (how == How.HOLD) {
         Optional<StoredFailure> stop =

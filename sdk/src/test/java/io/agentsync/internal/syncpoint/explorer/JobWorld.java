@@ -26,6 +26,7 @@ import io.agentsync.model.Delivery.Status;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.report.Origin;
 import io.agentsync.model.text.Payloads;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -174,7 +175,8 @@ record JobWorld(
               Math.max(1, given.bytes()),
               Optional.empty(),
               given.detail(),
-              given.optional());
+              given.optional(),
+              Origin.NONE);
       boolean fails = it.content().get().failure().isPresent();
       return script.with(
           fails ? call : DeliverOperation.of(it.worker(), it.scope(), Optional.of(own)), null);
