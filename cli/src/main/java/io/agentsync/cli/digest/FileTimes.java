@@ -1,5 +1,6 @@
 package io.agentsync.cli.digest;
 
+import java.time.temporal.ChronoUnit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +69,7 @@ public record FileTimes(Map<String, Object> attributes) {
 
   /** Returns for how long further writes may get the same times as the last one. */
   public Duration tick() {
-    return changed().getNano() == 0 ? COARSE_TICK : FINE_TICK;
+    return changed().equals(changed().truncatedTo(ChronoUnit.SECONDS)) ? COARSE_TICK : FINE_TICK;
   }
 
   /** Returns whether the last change may have come after a moment on this machine's clock. */

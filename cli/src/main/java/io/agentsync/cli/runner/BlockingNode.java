@@ -48,6 +48,10 @@ final class BlockingNode {
       const options = process.env.NODE_OPTIONS || "";
       if (options === option) delete process.env.NODE_OPTIONS;
       else if (options.includes(option)) process.env.NODE_OPTIONS = options.replace(option, "").trim();
+      // A child from fork gets these arguments.
+      if (options.includes(option) && !process.execArgv.some(it => it.includes(__filename))) {
+        process.execArgv.unshift("--require=" + __filename);
+      }
       const fs = require("fs");
       if (fs.fstatSync(1).isFIFO() && process.stdout._handle) {
         process.stdout._handle.setBlocking(true);

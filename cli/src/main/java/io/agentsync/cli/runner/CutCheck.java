@@ -18,6 +18,8 @@ final class CutCheck {
   /** What large writes leave unused in a full pipe. Small ones can waste half of each page. */
   private static final int UNUSED = 8 * 1024;
 
+  private static final int PAGE = 4096;
+
   /**
    * The process whose standard output is read.
    *
@@ -72,17 +74,29 @@ final class CutCheck {
     int level = bytes.length + left;
     boolean full = level >= capacity - UNUSED;
     fillsPages |= full;
-    boolean mayBeFull = full || (!fillsPages && level >= capacity / 2 - UNUSED && hasLines(bytes));
-    if (full || (mayBeFull && (sawNode || writer.mayBeNode()))) {
+    if (full || (!fillsPages && (sawNode || writer.mayBeNode()) && mayBeFull(level, bytes))) {
       fullAt = written;
     } else if (written > fullAt && (nonBlockingNow || (fillsPages && written > fullAt + UNUSED))) {
       fullAt = -1;
     }
   }
 
-  /** Without line breaks, a chunk is hardly made of small writes. */
-  private static boolean hasLines(byte[] bytes) {
-    return IntStream.range(0, bytes.length).anyMatch(index -> bytes[index] == '\n');
+  /**
+   * Returns whether small writes may have filled the pipe. Each leaves up to its own length unused
+   * in a page, and is taken to be one line, unless the writer is known to be Node.
+   */
+  private boolean mayBeFull(int level, byte[] bytes) {
+    int longest = 0;
+    int start = 0;
+    for (int at = 0; at < bytes.length; at++) {
+      if (bytes[at] == '\n') {
+        longest = Math.max(longest, at + 1 - start);
+        start = at + 1;
+      }
+    }
+    int unused = sawNode ? PAGE / 2 : Math.min(longest, PAGE / 2);
+    // Without line breaks, a chunk is hardly made of small writes.
+    return longest > 0 && level >= capacity / PAGE * (PAGE - unused) - UNUSED;
   }
 
   private int available() {

@@ -45,9 +45,9 @@ final class NodeStart {
     OTHER_PATH("\\b(PATH=|nvm\\b|env\\s+-i?\\s)"),
     // The preload leaves NODE_OPTIONS, so it does not reach what npm starts.
     DROPS_OPTIONS("\\b(NODE_OPTIONS\\b|np[mx]\\b|env\\s+-i?\\s)"),
-    PERMISSION_MODEL("-permission\\s"),
+    PERMISSION_MODEL("-permission\\b"),
     OTHER_ACCESS(
-        "\\b(su|sudo|doas|runuser|setpriv|gosu|chroot|bwrap|firejail|snap|docker|podman)[\\s/\"']");
+        "\\b(su|sudo|doas|runuser|setpriv|gosu|chroot|bwrap|firejail|snap|docker|podman|chpst|systemd-run|unshare)[\\s/\"']|\\buser\\s*=|set(e|re|res)?uid");
 
     @SuppressWarnings("ImmutableEnumChecker") // A pattern is immutable.
     private final Pattern pattern;

@@ -79,13 +79,14 @@ public final class UnreadInput {
       return false;
     }
     InputOrigin origin = InputOrigin.ofThisProcess();
-    if (origin == InputOrigin.UNKNOWN && hasData) {
+    if (hasData && (origin == InputOrigin.SHARED || origin == InputOrigin.UNKNOWN)) {
+// The data may as well be meant for a later command of the caller.
       call.messages().printError("warning: " + notPassed(id));
     }
     return switch (origin) {
       case SHELL -> hasData || !hasEnded(input);
       case PROGRAM -> hasData;
-      case SHARED, UNKNOWN -> false;
+      case LOOP, SHARED, UNKNOWN -> false;
     };
   }
 

@@ -127,6 +127,16 @@ class BatchResultsTest {
   }
 
   @Test
+  void jobsThatTakeTurnsDoNotPileUpBackups() {
+    for (int turn = 0; turn < 3; turn++) {
+      batch("a", ECHO, "--results-dir", "out", "--job", "first");
+      batch("b", ECHO, "--results-dir", "out", "--job", "second");
+    }
+    assertThat(directory.resolve("out").toFile().list((in, name) -> !name.startsWith(".")))
+        .containsExactlyInAnyOrder("a.txt.bak", "b.txt", "b.txt.bak");
+  }
+
+  @Test
   void aQuietRunDeletesInSilence() {
     batch("a\nb", ECHO, "--results-dir", "out");
     assertThat(batch("a", ECHO, "--results-dir", "out", "-q").err()).isEmpty();

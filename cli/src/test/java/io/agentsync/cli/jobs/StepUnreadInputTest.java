@@ -71,6 +71,7 @@ class StepUnreadInputTest {
         "echo a | timeout 100 STEP",
         "STEP <list",
         "STEP <<END\na\nEND",
+        "STEP $(echo more) <<END\na\nEND",
         "echo x | while read x; do STEP 'a;' >out 2>&1 <<END\na\nEND\ndone",
         "sync-diag resume -- sh -c 'STEP <script' <list");
   }
@@ -87,7 +88,7 @@ class StepUnreadInputTest {
         "while read x; do STEP $x; done <list",
         "while read x; do STEP $x\ndone <<END\na\nb\nEND",
         "echo a | { read x; exec STEP; }",
-        "printf 'STEP\\ntrue\\n' | bash -e",
+        "cat list | while read x; do STEP $x; done\n$(echo true) --step 2 <<END\na\nEND",
         "cat list | { exec 3<&0; while read x; do STEP <&3; break; done <list; }",
         "sync-diag resume -q -- sh -ec 'STEP; :' <list",
         "STEP list <list");
@@ -98,6 +99,19 @@ class StepUnreadInputTest {
   void inputThatBelongsToOthersIsAcceptedInSilence(String shell, String script) throws Exception {
     assertThat(run(shell, script)).isZero();
     assertThat(directory.resolve("log")).isEmptyFile();
+  }
+
+  static Stream<Arguments> inputsOfUnknownReaders() {
+    return inBothShells(
+        "printf 'STEP\\ntrue\\n' >script2; cat script2 | bash -e", "ask() { STEP; :; }; cat list | ask");
+  }
+
+  @ParameterizedTest
+  @MethodSource("inputsOfUnknownReaders")
+  void inputThatMayBelongToOthersIsAcceptedWithAWarning(String shell, String script)
+      throws Exception {
+    assertThat(run(shell, script)).isZero();
+    assertThat(directory.resolve("log")).content().contains("warning", "--stdin");
   }
 
   @Test

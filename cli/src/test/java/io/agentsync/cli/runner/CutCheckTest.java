@@ -14,14 +14,15 @@ class CutCheckTest {
   /** The pipe holds 1,024 KiB, and the writer of each burst has gone before it is read. */
   @ParameterizedTest
   @CsvSource({
-    "true, 1024, true",
-    "true, 512, true",
-    "true, 1024 1, true",
-    "true, 500, false",
-    "true, 1024 300, false",
-    "false, 1024, false"
+    "true, 1024, 1, true",
+    "true, 512, 2049, true",
+    "true, 600, 7, false",
+    "true, 1024 1, 1, true",
+    "true, 500, 2049, false",
+    "true, 1024 300, 1, false",
+    "false, 1024, 1, false"
   })
-  void aBurstThatMayHaveFilledThePipeIsDoubted(boolean mayBeNode, String bursts, boolean doubted) {
+  void aBurstThatMayHaveFilledThePipeIsDoubted(boolean mayBeNode, String bursts, int line, boolean doubted) {
     int[] left = {0};
     ByteArrayInputStream pipe =
         new ByteArrayInputStream(new byte[0]) {
@@ -35,7 +36,9 @@ class CutCheckTest {
       left[0] = Integer.parseInt(burst) * KIB;
       while (left[0] > 0) {
         byte[] lines = new byte[Math.min(left[0], CutCheck.CHUNK)];
-        Arrays.fill(lines, (byte) '\n');
+        for (int end = line - 1; end < lines.length; end += line) {
+ lines[end] = '\n';
+}
         left[0] -= lines.length;
         check.note(lines);
       }

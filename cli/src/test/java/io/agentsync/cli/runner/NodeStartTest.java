@@ -33,6 +33,8 @@ class NodeStartTest {
           env NODE_OPTIONS= sh FILE          | UNCERTAIN
           sudo sh FILE                       | NONE
           node --permission app.js           | NONE
+          sh -c /bin/node\"--permission\"      | NONE
+          python3 -c run(/bin/node,user=1)   | NONE
           node app.js                        | WRAPPER
           cat FILE                           | WRAPPER
           timeout 2m cat FILE                | WRAPPER

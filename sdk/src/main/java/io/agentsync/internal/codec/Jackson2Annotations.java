@@ -40,7 +40,7 @@ final class Jackson2Annotations {
 
   static UnusableValueException refusal(Class<?> type, String annotation) {
     return UnusableValueException.ofType(
-        "%s has Jackson 2's %s, which Jackson 3 would ignore. Add the one from tools.jackson.databind.annotation, or copy the converted data into a record. To omit a field, mark it @JsonIgnore, or transient if it has no getter"
+        "%s has Jackson 2's %s, which Jackson 3 would ignore. Add the one from tools.jackson.databind.annotation with the same effect, or copy the converted data into a record. To omit a field, mark it @JsonIgnore, or transient if it has no getter"
             .formatted(type.getName(), annotation));
   }
 
@@ -83,14 +83,24 @@ final class Jackson2Annotations {
     }
   }
 
-  /** An element that has both versions of an annotation loses nothing. */
+  /** An element loses nothing if it also has the new annotation, and that names what to use. */
   private static Stream<String> ignored(Annotated element, Predicate<Annotation> matters) {
-    List<String> names = element.annotations().map(it -> it.annotationType().getName()).toList();
     return element
         .annotations()
         .filter(it -> it.annotationType().getName().startsWith(OLD))
-        .filter(it -> !names.contains(NEW + nameOf(it)) && matters.test(it))
+        .filter(it -> element.annotations().noneMatch(other -> replaces(other, it)))
+        .filter(matters)
         .map(it -> "@" + nameOf(it));
+  }
+
+  private static boolean replaces(Annotation current, Annotation old) {
+    return current.annotationType().getName().equals(NEW + nameOf(old))
+        && (namesAClass(current) || !namesAClass(old));
+  }
+
+  private static boolean namesAClass(Annotation annotation) {
+    return Stream.of(annotation.annotationType().getDeclaredMethods())
+        .anyMatch(it -> has(annotation, it.getName()));
   }
 
   private static boolean changesJson(Annotation annotation, JavaType type) {

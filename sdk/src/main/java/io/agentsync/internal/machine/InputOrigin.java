@@ -15,7 +15,10 @@ public enum InputOrigin {
   /** Another program has created it for this process. Many do so without ever writing to it. */
   PROGRAM,
 
-  /** A caller has it open too, and this process has only inherited it. */
+  /** A calling shell has it open too, and its script reads lines. */
+  LOOP,
+
+  /** Another caller has it open too, such as the subshell of a function at the end of a pipeline. */
   SHARED,
 
   /** The callers cannot be seen: there is no /proc, or they are another user's or in a sandbox. */
@@ -31,7 +34,10 @@ public enum InputOrigin {
   private static final Pattern OWN_DOCUMENT =
       Pattern.compile(
           "(?m)^[^#\n]*?(?:sync-diag|\\$)[^#\n]*?[ -]step\\s"
-              + "(?:(?!--stdin)[^\n;&|()`<'\"\\\\]|\\\\[\\s\\S]|'[^']*+'|\"[^\"]*+\"|(?<=>)&)*+<<");
+              + "(?:(?!--stdin)[^\n;&|()`<'\"\\\\]|\\\\[\\s\\S]|'[^']*+'|\"[^\"]*+\"|\\([^()\n]*+\\)|(?<=>)&)*+<<");
+
+  private static final Pattern LIKE_DASH = Pattern.compile("(a|da)?sh|busybox");
+  private static final Pattern READS_LINES = Pattern.compile("\\bread\\s");
 
   /** Examines the callers of this process. */
   public static InputOrigin ofThisProcess() {
@@ -57,9 +63,24 @@ public enum InputOrigin {
     if (!hasOpen(caller, input)) {
       return SHELL;
     }
-    // Unlike bash, dash makes a here-document its own input, exactly as it does for a loop.
-    boolean inherited = ProcFiles.SYSTEM.link(parentOf(caller) + "/fd/0").equals(input);
-    return !inherited && OWN_DOCUMENT.matcher(scriptOf(caller)).find() ? SHELL : SHARED;
+    String script = scriptOf(caller);
+    if (mayHaveRedirected(caller, input) && OWN_DOCUMENT.matcher(script).find()) {
+      return SHELL;
+    }
+    return READS_LINES.matcher(script).find() ? LOOP : SHARED;
+  }
+
+  /**
+   * Unlike bash, dash makes a here-document its own input, exactly as it does for a loop. It saves
+   * its former input above 9 meanwhile, which the subshell of a pipeline does not.
+   */
+  private static boolean mayHaveRedirected(long shell, String input) {
+    return LIKE_DASH.matcher(programOf(shell)).matches()
+        && !ProcFiles.SYSTEM.link(parentOf(shell) + "/fd/0").equals(input)
+        && ProcFiles.SYSTEM.numbers(shell + "/fd").stream()
+            .filter(number -> number > 9)
+            .map(number -> ProcFiles.SYSTEM.text(shell + "/fdinfo/" + number))
+            .anyMatch(info -> !DescriptorFlags.in(info).isWriteOnly());
   }
 
   /** A program such as timeout or sudo runs the end of its own command line, and reads nothing. */
@@ -91,8 +112,11 @@ public enum InputOrigin {
   }
 
   private static boolean isShell(long pid) {
-    String program = ProcFiles.SYSTEM.link(pid + "/exe").replace(" (deleted)", "");
-    return SHELLS.matcher(ProgramRoles.fileName(program)).matches();
+    return SHELLS.matcher(programOf(pid)).matches();
+  }
+
+  private static String programOf(long pid) {
+    return ProgramRoles.fileName(ProcFiles.SYSTEM.link(pid + "/exe").replace(" (deleted)", ""));
   }
 
   /** A script may have saved its input, as with {@code exec 3<&0}. */

@@ -196,9 +196,13 @@ final class ResultFiles {
         });
   }
 
-  /** Renames a file to the next free name of a backup, and returns that. */
+  /** Renames a file to the next free name of a backup, unless it has one, and returns that. */
   static Path moveAside(Path file) throws IOException {
-    Path backup = backUp(file, Set.of());
+    Path first = file.resolveSibling(file.getFileName() + ".bak");
+    // Two jobs that take turns in a directory would otherwise add a backup in every run.
+    boolean saved =
+        Files.isRegularFile(first, LinkOption.NOFOLLOW_LINKS) && Files.mismatch(file, first) < 0;
+    Path backup = saved ? first : backUp(file, Set.of());
     Files.deleteIfExists(file);
     return backup;
   }
