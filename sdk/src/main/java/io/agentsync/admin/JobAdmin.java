@@ -187,7 +187,7 @@ public final class JobAdmin {
         new StoredNames.Input(
             InputDigest.ofTexts(input, formerInput), WorkerNames.label(gatherId, null));
     StageGate gate = new StageGate(context, gatherId, review);
-    boolean finished = admit(gate, gate.passInputs(List.of(only), List.of()));
+    boolean finished = admit(gate, () -> gate.passInputs(List.of(only), List.of()));
     StoredWorkers stored = resuming.workers(gatherId).orElse(StoredWorkers.NONE);
     String worker =
         new StoredNames(gatherId, stored.planned(), stored.results().keySet(), any -> true)
@@ -222,16 +222,22 @@ public final class JobAdmin {
       String gatherId, String worker, String role, List<String> command, ResultReview review)
       throws InterruptedException {
     StageGate gate = new StageGate(context, gatherId, review);
-    return admit(gate, gate.passWorker(worker, role, command));
+    return admit(gate, () -> gate.passWorker(worker, role, command));
+  }
+
+  private interface Entry {
+    StageGate.Passage pass() throws InterruptedException;
   }
 
   /** Returns whether a single command has a result, which the caller is then about to replay. */
-  private static boolean admit(StageGate gate, StageGate.Passage passage) {
+  private static boolean admit(StageGate gate, Entry entry) throws InterruptedException {
+    StageGate.Passage passage = entry.pass();
+    if (passage.finished() && !gate.recordCall(passage.workers().get(0), false)) {
+      // A parallel call with another environment may have come first, after the review.
+      passage = entry.pass();
+    }
     if (passage.stop().isPresent()) {
       throw passage.stop().get().refusal();
-    }
-    if (passage.finished()) {
-      gate.recordCall(passage.workers().get(0), false);
     }
     return passage.finished();
   }

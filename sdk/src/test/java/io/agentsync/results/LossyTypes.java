@@ -157,6 +157,11 @@ final class LossyTypes {
 
   record Order(@JsonSerialize(using = ToStringSerializer.class) long id) {}
 
+  record HalfMigrated(
+      @JsonSerialize(using = ToStringSerializer.class)
+          @tools.jackson.databind.annotation.JsonSerialize
+          long id) {}
+
   record Orders(@JsonSerialize(contentUsing = ToStringSerializer.class) List<Long> ids) {}
 
   @JsonNaming(SnakeCaseStrategy.class)

@@ -153,6 +153,7 @@ class LostDataTest {
         arguments(new LossyTypes.Page(), "\"total\""),
         arguments(new Panel(Set.of(new Verdict(), new Rejection())), AS_VERDICT),
         arguments(new LossyTypes.Order(1), "@JsonSerialize"),
+        arguments(new LossyTypes.HalfMigrated(1), "@JsonSerialize"),
         arguments(Map.of(LossyTypes.Level.HIGH, 1), "@JsonSerialize"),
         arguments(new LossyTypes.Headers(), "@JsonSerialize"));
   }

@@ -1,12 +1,12 @@
 package io.agentsync.cli.digest;
 
-import java.time.temporal.ChronoUnit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
@@ -72,8 +72,20 @@ public record FileTimes(Map<String, Object> attributes) {
     return changed().equals(changed().truncatedTo(ChronoUnit.SECONDS)) ? COARSE_TICK : FINE_TICK;
   }
 
-  /** Returns whether the last change may have come after a moment on this machine's clock. */
-  public boolean mayHaveChangedAfter(Instant moment) {
+  /**
+   * Returns whether a file was written after a moment on this machine's clock. A copy that
+   * preserves times shows only in ctime, but for a script, so does the usual {@code chmod +x}.
+   */
+  public static boolean wasWrittenAfter(Path file, Instant moment) {
+    FileTimes times = ofRegular(file);
+    return times.mayHaveChangedAfter(moment)
+        && (!Files.isExecutable(file)
+            || (times.attributes.get("lastModifiedTime") instanceof FileTime modified
+                && modified.toInstant().plus(times.tick()).isAfter(moment)));
+  }
+
+  /** Returns whether the last change may have come after such a moment. */
+  boolean mayHaveChangedAfter(Instant moment) {
     return changed().plus(tick()).isAfter(moment);
   }
 

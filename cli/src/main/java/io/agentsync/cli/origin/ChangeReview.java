@@ -43,13 +43,21 @@ final class ChangeReview {
   private final SortedSet<String> directories = new TreeSet<>();
   private final SortedSet<String> changedFiles = new TreeSet<>();
 
+  private boolean leadWasFirst;
+
   ChangeReview(StageOrigins now, List<Stored> results) {
     this.now = now;
     List<Use> uses = new ArrayList<>();
     for (Stored result : results) {
-      compareEnvironment(result);
-      compareDirectory(result);
-      addUses(result, uses);
+      // A worker that has been here in this run has given its lead the result on purpose.
+      leadWasFirst |= result.received() && result.call().isEmpty();
+      if (result.ofOtherCommand()) {
+        renewed.add(result.input());
+      } else {
+        compareEnvironment(result);
+        compareDirectory(result);
+        addUses(result, uses);
+      }
     }
     compareFiles(uses);
   }
@@ -122,22 +130,23 @@ final class ChangeReview {
   private boolean followsItself(Use use) {
     return now.isOfInput(use.word())
         || (now.stage instanceof Stage.Step
-            && now.run
-                .filter(it -> FileTimes.ofRegular(use.path()).mayHaveChangedAfter(it.began()))
-                .isPresent());
-  }
-
-  boolean hasOtherEnvironment() {
-    return !withOtherEnvironment.isEmpty();
+            && now.run.filter(it -> FileTimes.wasWrittenAfter(use.path(), it.began())).isPresent());
   }
 
   Decision decision() {
+    StopText text = new StopText(now.stage, now.run.isPresent(), renewed);
+    Decision decision = decide(text);
+    return leadWasFirst && decision instanceof Proceed proceed && !proceed.repeated().isEmpty()
+        ? text.ofEarlyLead(proceed.repeated())
+        : decision;
+  }
+
+  private Decision decide(StopText text) {
     if (now.changed.equals(Optional.of(OnChange.KEEP))) {
       return new Proceed(renewed, accepted);
     }
-    StopText text = new StopText(now.stage, now.run.isPresent(), renewed);
     // Repeating would give the first call the answers of the second in the next run.
-    if (hasOtherEnvironment()) {
+    if (!withOtherEnvironment.isEmpty()) {
       SortedSet<String> variables = new TreeSet<>();
       earlierEnvironments.forEach(
           it -> variables.addAll(now.environment.orElseThrow().differencesFrom(it)));

@@ -3,7 +3,9 @@ package io.agentsync.cli.origin;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.agentsync.cli.digest.Sha256;
+import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.live.UserEnvironment;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -37,8 +39,9 @@ final class EnvironmentDigest {
   private final SortedMap<String, String> byName = new TreeMap<>();
   private final String text;
 
-  EnvironmentDigest(Map<String, String> ofTool, String secret) {
-    Map<String, String> environment = new HashMap<>(ofTool);
+  EnvironmentDigest(Invocation call, String secret) {
+    Map<String, String> environment = new HashMap<>(call.console().environment());
+    call.cacheDirectory().ifPresent(cache -> removeNodeWrapper(environment, cache));
     UserEnvironment.restore(environment);
     environment.keySet().removeIf(IGNORED.asMatchPredicate());
     MessageDigest all = Sha256.create();
@@ -53,6 +56,15 @@ final class EnvironmentDigest {
     String ofAll = HexFormat.of().formatHex(all.digest(), 0, BYTES_OF_ALL);
     this.text =
         byName.size() > MOST_NAMED ? ofAll : ofAll + " " + String.join(" ", byName.values());
+  }
+
+  /** A stage inside another one's command finds files from the tool's cache in these variables. */
+  private static void removeNodeWrapper(Map<String, String> environment, Path cache) {
+    String inCache = Pattern.quote(cache + "/");
+    environment.computeIfPresent("PATH", (name, it) -> it.replaceAll(inCache + "[^:]*:", ""));
+    environment.compute(
+        "NODE_OPTIONS",
+        (name, it) -> it == null ? "" : it.replaceAll(" ?--require=\"" + inCache + "[^\"]*\"", ""));
   }
 
   String text() {

@@ -39,17 +39,13 @@ public final class StageOrigins implements ResultReview {
 
   private final NamedPaths paths;
 
-  /** Whether results of a call with another environment are reused, which remain that call's. */
-  private volatile boolean borrows;
-
   /** Prepares one call of a stage in a job, given its own {@code --changed}. */
   public StageOrigins(Invocation call, Stage stage, Optional<OnChange> changed) {
     this.call = call;
     this.stage = stage;
     this.changed = changed.or(() -> ResumeRun.passedOn(call));
     this.run = ResumeRun.of(call);
-    this.environment =
-        run.map(it -> new EnvironmentDigest(call.console().environment(), it.secret()));
+    this.environment = run.map(it -> new EnvironmentDigest(call, it.secret()));
     this.directory =
         call.usesOwnDefaultStore()
             ? run.flatMap(ResumeRun::directory).or(() -> Optional.of(ResumeRun.ownDirectory(call)))
@@ -66,16 +62,12 @@ public final class StageOrigins implements ResultReview {
 
   @Override
   public Decision judge(List<Stored> results) {
-    ChangeReview review = new ChangeReview(this, results);
-    borrows = review.hasOtherEnvironment();
-    return review.decision();
+    return new ChangeReview(this, results).decision();
   }
 
   @Override
   public Optional<StageCall> call() {
-    return borrows
-        ? Optional.empty()
-        : run.map(it -> new StageCall(it.id(), environment.orElseThrow().text()));
+    return run.map(it -> new StageCall(it.id(), environment.orElseThrow().text()));
   }
 
   /** Reads the files that all commands name, so that no command's timeout includes that. */

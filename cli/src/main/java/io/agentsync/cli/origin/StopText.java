@@ -49,8 +49,16 @@ record StopText(Stage stage, boolean resumed, Set<Integer> renewed) {
         results,
         cause,
         "Give each call its own stage ID, or use --changed keep",
-        "For new results, give this call another stage ID, such as %s-2, or put what differs into its command: -- env %2$s=\"$%2$s\" COMMAND. If the difference does not matter, add --changed keep to this call."
+        "For new results, give this call another stage ID, such as %s-2, or put what differs into its command: -- env %2$s=VALUE COMMAND. If the difference does not matter, add --changed keep to this call."
             .formatted(stage.id(), variable));
+  }
+
+  Stop ofEarlyLead(Set<Integer> results) {
+    return stop(
+        results,
+        "its command has changed, and the lead of this run has already received that result",
+        "Run the job again",
+        "Run the job again, and the lead waits for the new result. To avoid this, start the lead after its workers have finished.");
   }
 
   private Stop stop(Set<Integer> results, String cause, String inBrief, String waysOut) {

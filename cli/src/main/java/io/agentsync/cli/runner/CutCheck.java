@@ -3,7 +3,6 @@ package io.agentsync.cli.runner;
 import io.agentsync.internal.machine.Pipes;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.stream.IntStream;
 
 /**
  * Notices an output that may have been cut, because its writer does not wait for a full pipe. That

@@ -80,7 +80,7 @@ public final class UnreadInput {
     }
     InputOrigin origin = InputOrigin.ofThisProcess();
     if (hasData && (origin == InputOrigin.SHARED || origin == InputOrigin.UNKNOWN)) {
-// The data may as well be meant for a later command of the caller.
+      // The data may as well be meant for a later command of the caller.
       call.messages().printError("warning: " + notPassed(id));
     }
     return switch (origin) {

@@ -103,7 +103,8 @@ class StepUnreadInputTest {
 
   static Stream<Arguments> inputsOfUnknownReaders() {
     return inBothShells(
-        "printf 'STEP\\ntrue\\n' >script2; cat script2 | bash -e", "ask() { STEP; :; }; cat list | ask");
+        "printf 'STEP\\ntrue\\n' >script2; cat script2 | bash -e",
+        "ask() { STEP; :; }; cat list | ask");
   }
 
   @ParameterizedTest

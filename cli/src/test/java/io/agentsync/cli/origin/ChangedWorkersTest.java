@@ -3,8 +3,10 @@ package io.agentsync.cli.origin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.Tool.Ran;
+import io.agentsync.model.text.Programs;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -109,6 +111,49 @@ class ChangedWorkersTest {
 
     assertThat(lead.get().code()).isOne();
     assertThat(resultOf(project.gather("a,b"), "a")).isEqualTo("new");
+  }
+
+  @Test
+  void aFallbackKeepsItsResult_whileTheFirstChoiceFails() {
+    List<String> fallback = List.of("sh", project.script("echo second"));
+    project.exec("a", fallback);
+    project.gather("a");
+
+    project.exec("a", List.of("false"));
+
+    assertThat(project.exec("a", fallback).calls()).isEmpty();
+    assertThat(resultOf(project.gather("a"), "a")).isEqualTo("second");
+  }
+
+  private void beginRun() {
+    project.environment.remove(Programs.VARIABLE);
+    Programs.export(project.environment, "j", Instant.now());
+  }
+
+  @Test
+  void aWorkerFailsTheJob_ifTheLeadOfItsRunHasAlreadyReceivedItsOldResult() {
+    deliver("a", "old");
+    project.gather("a");
+    beginRun();
+    project.gather("a");
+
+    assertThat(project.exec("a", List.of("echo", "new")).code()).isEqualTo(2);
+    assertThat(project.isHealthy()).isFalse();
+
+    beginRun();
+    deliver("a", "new");
+    assertThat(resultOf(project.gather("a"), "a")).isEqualTo("new");
+  }
+
+  @Test
+  void oneRunMayGatherOneWorkerTwice() {
+    beginRun();
+    deliver("a", "first");
+    project.gather("a");
+
+    deliver("a", "second");
+
+    assertThat(resultOf(project.gather("a"), "a")).isEqualTo("second");
   }
 
   @Test

@@ -87,6 +87,39 @@ class ResumedChangesTest {
   }
 
   @Test
+  void aStopOutlastsALaterCallWithOtherInput_butNotTheNextRun() throws Exception {
+    String job =
+        "sync-diag resume %s -- sh -c 'for it; do sync-diag step s --timeout 2m -- cat text $it; done' - ";
+    String failed = "; sync-diag jobs -o plain --outcome failed";
+    shell("echo old >text; touch a b; " + job.formatted("") + "a; echo new >text");
+
+    assertThat(shell(job.formatted("") + "a b >/dev/null" + failed).out()).isNotEmpty();
+    assertThat(shell(job.formatted("--changed keep") + "a b >/dev/null" + failed).out()).isEmpty();
+  }
+
+  @Test
+  void aScriptThatThisRunHasOnlyMadeExecutableWasNotWrittenByIt() throws Exception {
+    String job =
+        "sync-diag resume -- sh -c 'chmod +x ask; sync-diag step s --timeout 2m -- sh ask'";
+    shell("echo echo old >ask; " + job + "; echo echo new >ask; sleep 0.1");
+
+    assertThat(shell(job).code()).isEqualTo(2);
+  }
+
+  @Test
+  void aStageInsideAnotherOneHasTheSameEnvironment() throws Exception {
+    Files.writeString(
+        directory.resolve("job.sh"),
+        """
+        set -e
+        sync-diag step plan --timeout 2m -- echo it
+        sync-diag step outer --timeout 2m -- sh -c ': /usr/bin/node; sync-diag step plan -- echo it'
+        """);
+
+    assertThat(shell("sync-diag resume -- sh job.sh").out()).isEqualTo("it\nit\n");
+  }
+
+  @Test
   void theDirectoryOfResumeCounts_soAScriptMayChangeItsOwn() throws Exception {
     String job =
         "sync-diag resume -- sh -c 'cd \"$0\" && sync-diag step s --timeout 2m -- echo it' ";

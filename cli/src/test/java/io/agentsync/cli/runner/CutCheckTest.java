@@ -3,7 +3,6 @@ package io.agentsync.cli.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
-import java.util.Arrays;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,7 +21,8 @@ class CutCheckTest {
     "true, 1024 300, 1, false",
     "false, 1024, 1, false"
   })
-  void aBurstThatMayHaveFilledThePipeIsDoubted(boolean mayBeNode, String bursts, int line, boolean doubted) {
+  void aBurstThatMayHaveFilledThePipeIsDoubted(
+      boolean mayBeNode, String bursts, int line, boolean doubted) {
     int[] left = {0};
     ByteArrayInputStream pipe =
         new ByteArrayInputStream(new byte[0]) {
@@ -37,8 +37,8 @@ class CutCheckTest {
       while (left[0] > 0) {
         byte[] lines = new byte[Math.min(left[0], CutCheck.CHUNK)];
         for (int end = line - 1; end < lines.length; end += line) {
- lines[end] = '\n';
-}
+          lines[end] = '\n';
+        }
         left[0] -= lines.length;
         check.note(lines);
       }

@@ -18,8 +18,16 @@ public interface ResultReview {
    * A result that the stage would reuse.
    *
    * @param call the call by which the same run of {@code resume} has already received it
+   * @param ofOtherCommand whether another command line has made it, as only a worker of {@code
+   *     exec} can
+   * @param received whether a lead in the same run has already received it from such a worker
    */
-  record Stored(int input, Origin origin, Optional<StageCall> call) {}
+  record Stored(
+      int input,
+      Origin origin,
+      Optional<StageCall> call,
+      boolean ofOtherCommand,
+      boolean received) {}
 
   /** What becomes of the results. */
   sealed interface Decision {}

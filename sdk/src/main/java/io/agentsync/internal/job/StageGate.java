@@ -21,6 +21,7 @@ import io.agentsync.internal.syncpoint.OriginOperations;
 import io.agentsync.internal.syncpoint.OriginRecord.Revise.How;
 import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.journal.JournalName;
+import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.WorkerFailure;
@@ -49,6 +50,9 @@ public final class StageGate {
 
   /** The exit code with which the tool refuses a stage. */
   private static final int REFUSED = 2;
+
+  private static final String STOPPED_BEFORE =
+      "an earlier call of this stage could not reuse its stored results. Run it again with --changed keep or --changed repeat";
 
   /**
    * What the gate has found and done.
@@ -99,27 +103,42 @@ public final class StageGate {
             it -> StoredOrigins.ofWorker(it, worker, run),
             Optional.of(WorkerNames.ofCommand(context.scope().id(), worker, command)));
     if (passage.stop().isPresent()) {
-      failWorker(worker, role, passage.stop().get());
+      failAgent(worker, role, Optional.of(id), passage.stop().get().failure());
     }
     return passage;
   }
 
   /** Returns what the review decides, and changes nothing. */
   public static Decision preview(StoredOrigins found, ResultReview review) {
+    return judge(found, review, Optional.empty());
+  }
+
+  private static Decision judge(
+      StoredOrigins found, ResultReview review, Optional<String> command) {
     List<ResultReview.Stored> results = new ArrayList<>();
     found
         .results()
         .forEach(
-            (input, it) -> results.add(new ResultReview.Stored(input, it.origin(), it.call())));
+            (input, it) ->
+                results.add(
+                    new ResultReview.Stored(
+                        input,
+                        it.origin(),
+                        it.call(),
+                        isOfOtherCommand(it, command),
+                        it.received())));
     return review.judge(results);
   }
 
-  /** Records that this run has received the result of a worker, or a lead all of its results. */
-  public void recordCall(String agent, boolean ofLead) {
+  /**
+   * Records that this run has received the result of a worker, or a lead all of its results.
+   *
+   * @return false if a call with another environment was first
+   */
+  public boolean recordCall(String agent, boolean ofLead) {
     StageCall call = review.call().orElse(null);
-    if (call != null) {
-      context.session().run(gather, OriginOperations.ofCall(agent, ofLead, call));
-    }
+    return call == null
+        || context.session().run(gather, OriginOperations.ofCall(agent, ofLead, call));
   }
 
   /** The command is present if the names of the workers do not already stand for it. */
@@ -128,18 +147,18 @@ public final class StageGate {
       throws InterruptedException {
     while (true) {
       StoredOrigins found = context.gathers().reader().follow(gather, leads, reader).orElse(null);
+      if (found != null && found.stoppedBefore()) {
+        failAgent(WorkerNames.ofStop(id), "lead", Optional.empty(), STOPPED_BEFORE);
+      }
       if (found == null || found.results().isEmpty()) {
         return Passage.OPEN;
       }
-      Decision decision =
-          command.filter(it -> hasOtherCommand(found, it)).isPresent()
-              ? new Proceed(found.results().keySet(), Map.of())
-              : preview(found, review);
+      Decision decision = judge(found, review, command);
       if (Thread.interrupted()) {
         // The review may not have read its files to the end.
         throw new InterruptedException("Interrupted while checking the results of " + id + ".");
       }
-      Map<How, List<String>> revisions = revisions(found, decision);
+      Map<How, List<String>> revisions = revisions(found, decision, command);
       Optional<Stop> stop = decision instanceof Stop it ? Optional.of(it) : Optional.empty();
       if (!revisions.isEmpty() && context.job().cancellation().isPresent()) {
         // The stage is refused for that reason.
@@ -156,18 +175,18 @@ public final class StageGate {
     }
   }
 
-  private static boolean hasOtherCommand(StoredOrigins found, String command) {
-    return found.results().values().stream()
-        .anyMatch(it -> it.command().filter(stored -> !stored.equals(command)).isPresent());
+  private static boolean isOfOtherCommand(StoredOrigins.Result result, Optional<String> command) {
+    return command.isPresent() && result.command().isPresent() && !result.command().equals(command);
   }
 
-  private static Map<How, List<String>> revisions(StoredOrigins found, Decision decision) {
+  private static Map<How, List<String>> revisions(
+      StoredOrigins found, Decision decision, Optional<String> command) {
     Map<How, List<String>> revisions = new EnumMap<>(How.class);
     found
         .results()
         .forEach(
             (input, result) ->
-                revisionOf(input, result, decision)
+                revisionOf(input, result, decision, command)
                     .ifPresent(
                         how ->
                             revisions
@@ -177,12 +196,16 @@ public final class StageGate {
   }
 
   private static Optional<How> revisionOf(
-      int input, StoredOrigins.Result result, Decision decision) {
+      int input, StoredOrigins.Result result, Decision decision, Optional<String> command) {
     if (decision instanceof Stop stop) {
       return stop.doubted().contains(input) ? Optional.of(How.HOLD) : Optional.empty();
     }
     if (((Proceed) decision).repeated().contains(input)) {
-      return Optional.of(How.DROP);
+      if (!isOfOtherCommand(result, command)) {
+        return Optional.of(How.DROP);
+      }
+      // If the new command fails, the script may fall back on the one that has made this result.
+      return result.held() ? Optional.empty() : Optional.of(How.HOLD);
     }
     // Also if the cause of an earlier stop has gone away, as after an edit that was undone.
     return result.held() ? Optional.of(How.KEEP) : Optional.empty();
@@ -190,8 +213,16 @@ public final class StageGate {
 
   /** Returns false if the attempt has ended first. */
   private boolean write(StoredOrigins found, Decision decision, Map<How, List<String>> revisions) {
-    List<Operation<Boolean>> origins = new ArrayList<>();
-    if (decision instanceof Proceed proceed) {
+    for (Map.Entry<How, List<String>> some : revisions.entrySet()) {
+      for (Operation<Boolean> revision :
+          OriginOperations.ofRevision(found.attempt(), some.getKey(), some.getValue())) {
+        if (!context.session().run(gather, revision)) {
+          return false;
+        }
+      }
+    }
+    if (decision instanceof Proceed proceed && !proceed.accepted().isEmpty()) {
+      List<Operation<Boolean>> origins = new ArrayList<>();
       found
           .results()
           .forEach(
@@ -201,17 +232,7 @@ public final class StageGate {
                     .names()
                     .forEach(it -> origins.addAll(OriginOperations.ofOrigin(it, accepted)));
               });
-    }
-    if (!origins.isEmpty()) {
       context.session().runAll(gather, origins);
-    }
-    for (Map.Entry<How, List<String>> some : revisions.entrySet()) {
-      for (Operation<Boolean> revision :
-          OriginOperations.ofRevision(found.attempt(), some.getKey(), some.getValue())) {
-        if (!context.session().run(gather, revision)) {
-          return false;
-        }
-      }
     }
     return true;
   }
@@ -250,20 +271,24 @@ public final class StageGate {
     lead.awaitOutcome();
   }
 
-  /** Until a gather has a lead, only the failure of the agent makes its job fail (JOB-9). */
-  private void failWorker(String worker, String role, Stop stop) throws InterruptedException {
-    String printed = failure(stop).message();
-    ErrorDetail detail = ErrorDetail.ofStderr(printed, Optional.of(printed));
+  /**
+   * Makes the job fail where no failed attempt does: before a lead, or after other inputs (JOB-9).
+   */
+  private void failAgent(String agent, String role, Optional<String> worksOn, String reason)
+      throws InterruptedException {
+    String stored = FreeText.reason(reason);
     try {
-      JoinedAgent.join(context, worker, role, Set.of(), Optional.of(id))
+      JoinedAgent.join(context, agent, role, Set.of(), worksOn)
           .<Boolean, CommandFailure>runAndClose(
               me -> {
-                courier(worker).fail(failure(stop));
+                worksOn.ifPresent(any -> courier(agent).fail(WorkerFailure.reported(stored)));
                 throw new CommandFailure(
-                    WorkerFailure.exited(REFUSED, stop.failure()), detail, Optional.empty());
+                    WorkerFailure.exited(REFUSED, stored),
+                    ErrorDetail.ofStderr(stored, Optional.of(stored)),
+                    Optional.empty());
               });
-    } catch (CommandFailure recorded) {
-      // The caller throws the refusal instead.
+    } catch (CommandFailure | AgentConflictException recorded) {
+      // After a conflict, another call of the stage is recording the same.
     }
   }
 

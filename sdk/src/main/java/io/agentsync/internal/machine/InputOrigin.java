@@ -18,7 +18,9 @@ public enum InputOrigin {
   /** A calling shell has it open too, and its script reads lines. */
   LOOP,
 
-  /** Another caller has it open too, such as the subshell of a function at the end of a pipeline. */
+  /**
+   * Another caller has it open too, such as the subshell of a function at the end of a pipeline.
+   */
   SHARED,
 
   /** The callers cannot be seen: there is no /proc, or they are another user's or in a sandbox. */

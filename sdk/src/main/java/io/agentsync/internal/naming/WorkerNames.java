@@ -48,6 +48,12 @@ public final class WorkerNames {
     return Names.allowed(name) ? name : Programs.BATCH + id(gatherId);
   }
 
+  /** Returns the agent whose failure stands for a stop of a stage that has run again since. */
+  public static String ofStop(String gatherId) {
+    String name = "stop:" + gatherId;
+    return Names.allowed(name) ? name : "stop:" + id(gatherId);
+  }
+
   /** Digests any input. Only this object recognizes the parts that cannot be read. */
   public InputDigest digestAny(@Nullable Object input) {
     return InputDigest.of(input, it -> instances.computeIfAbsent(it, any -> ShortIds.random()));

@@ -6,8 +6,10 @@ import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.model.report.Origin;
 import io.agentsync.model.report.StageCall;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,22 +21,29 @@ import java.util.Set;
  * @param attempt the newest attempt
  * @param workers the worker for each input
  * @param results the results, by the position of their input
+ * @param stoppedBefore whether the caller's run has stopped the stage for other inputs
  */
 public record StoredOrigins(
-    long attempt, boolean open, List<String> workers, Map<Integer, Result> results) {
+    long attempt,
+    boolean open,
+    List<String> workers,
+    Map<Integer, Result> results,
+    boolean stoppedBefore) {
 
   /**
    * One stored result.
    *
    * @param names the names that it is stored under. A fan-out may have copied it (JOB-10).
    * @param command the digest of its command line
+   * @param received whether a lead in the caller's run has received it
    */
   public record Result(
       List<String> names,
       boolean held,
       Origin origin,
       Optional<StageCall> call,
-      Optional<String> command) {}
+      Optional<String> command,
+      boolean received) {}
 
   /**
    * Finds the results for the inputs of a step or a batch.
@@ -55,11 +64,15 @@ public record StoredOrigins(
         new StoredNames(id, planned, stored, any -> true).workersFor(inputs, true)) {
       List<String> names = byId.get(WorkerNames.idIn(each.name()));
       if (names != null) {
-        results.put(workers.size(), result(newest, each.name(), names, run));
+        results.put(workers.size(), result(newest, each.name(), names, run, false));
       }
       workers.add(each.name());
     }
-    return new StoredOrigins(newest.number(), newest.open(), workers, results);
+    Set<String> stopped =
+        new HashSet<>(
+            run.map(Instant::ofEpochMilli).map(newest.origins()::heldSince).orElse(Set.of()));
+    results.values().forEach(it -> it.names().forEach(stopped::remove));
+    return new StoredOrigins(newest.number(), newest.open(), workers, results, !stopped.isEmpty());
   }
 
   /** Finds the result of a worker whose name the user has chosen. */
@@ -67,15 +80,19 @@ public record StoredOrigins(
     List<String> only = List.of(worker);
     boolean stored =
         newest.results().hasResultOf(worker) || newest.origins().heldWorkers().contains(worker);
+    boolean received =
+        run.filter(it -> newest.queries().wasReceivedSince(worker, Instant.ofEpochMilli(it)))
+            .isPresent();
     return new StoredOrigins(
         newest.number(),
         newest.open(),
         only,
-        stored ? Map.of(0, result(newest, worker, only, run)) : Map.of());
+        stored ? Map.of(0, result(newest, worker, only, run, received)) : Map.of(),
+        false);
   }
 
   private static Result result(
-      Gather newest, String worker, List<String> names, Optional<Long> run) {
+      Gather newest, String worker, List<String> names, Optional<Long> run, boolean received) {
     Origin origin = Origin.NONE;
     boolean held = false;
     for (String name : names) {
@@ -87,6 +104,7 @@ public record StoredOrigins(
         held,
         origin,
         run.isEmpty() ? Optional.empty() : newest.origins().callOf(run.get(), worker),
-        newest.commandOf(worker));
+        newest.commandOfResult(worker),
+        received);
   }
 }

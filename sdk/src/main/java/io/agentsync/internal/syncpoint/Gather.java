@@ -314,6 +314,11 @@ public final class Gather extends Generation {
     return Optional.ofNullable(attempts.commands.get(worker));
   }
 
+  /** Does the same for the worker's stored result, even if that is held back. */
+  public Optional<String> commandOfResult(String worker) {
+    return origins().held.containsKey(worker) ? origins().commandOfHeld(worker) : commandOf(worker);
+  }
+
   /** Returns how many starts, deliveries and leads all attempts have had together. */
   public int calls() {
     return attempts.receipts.size();
@@ -476,7 +481,7 @@ public final class Gather extends Generation {
     if (open() && !results.hasResultOf(record.agent())) {
       attempts.commands.compute(
           record.agent(), (worker, old) -> record.task().command().orElse(null));
-      origins().forget(record.agent());
+      origins().beginAgain(record.agent());
     }
     lastReceipts.remove(record.agent());
     if (open()) {
@@ -505,8 +510,8 @@ public final class Gather extends Generation {
     see(worker, record.at());
     Status receipt = receiptFor(worker);
     Optional<StoredFailure> failure = fits ? record.failure() : Optional.of(record.refusal());
-    if (failure.isEmpty() && origins().held.containsKey(worker)) {
-      origins().forget(worker);
+    if (failure.isEmpty()) {
+      origins().held.remove(worker);
     }
     if (failure.isEmpty() && !record.origin().isEmpty() && !results.hasResultOf(worker)) {
       origins().add(worker, record.origin());
@@ -567,7 +572,7 @@ public final class Gather extends Generation {
         lastReceipts.put(worker, Status.RECORDED);
       }
     } else {
-      results.holdBack(record.workers()).forEach(lastReceipts::remove);
+      results.holdBack(record.workers(), record.at().wall()).forEach(lastReceipts::remove);
     }
     if (record.how() == Revise.How.DROP) {
       record.workers().forEach(origins()::forget);

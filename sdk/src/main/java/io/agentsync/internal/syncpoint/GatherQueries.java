@@ -7,6 +7,7 @@ import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Moment;
 import io.agentsync.model.WorkerFailure;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -183,6 +184,15 @@ public final class GatherQueries {
   /** Returns the workers whose results this attempt has dropped because of their origins. */
   public Set<String> outdated() {
     return Set.copyOf(marks.outdated);
+  }
+
+  /** Returns whether a lead in a run that began at a time, or later, has received a result. */
+  public boolean wasReceivedSince(String worker, Instant time) {
+    return gather
+        .lastLed()
+        .filter(it -> it.hasCountedSuccess(worker))
+        .filter(it -> it.leads.runs().stream().anyMatch(run -> !run.isBefore(time)))
+        .isPresent();
   }
 
   /** Returns when the first attempt began. */

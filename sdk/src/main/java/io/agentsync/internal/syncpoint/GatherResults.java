@@ -1,7 +1,9 @@
 package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.syncpoint.Workers.Fate;
+import io.agentsync.model.report.Origin;
 import io.agentsync.model.text.StoredPayload;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -67,14 +69,20 @@ public final class GatherResults {
   }
 
   /** Takes successes out of this open attempt, and returns their workers (JOB-16). */
-  Set<String> holdBack(Set<String> names) {
+  Set<String> holdBack(Set<String> names, Instant at) {
+    Origins origins = attempts.origins;
+    names.forEach(
+        worker -> origins.held.computeIfPresent(worker, (any, it) -> it.with(it.fate(), at)));
     Map<String, FirstResult> firsts = new HashMap<>();
     names.forEach(worker -> firstResultOf(worker).ifPresent(it -> firsts.put(worker, it)));
     Map<String, Fate> taken = workers.retract(names);
     taken.forEach(
         (worker, fate) -> {
           FirstResult first = Objects.requireNonNull(firsts.get(worker)).inNextAttempt();
-          attempts.origins.held.put(worker, new Origins.Held(fate, first));
+          origins.held.put(
+              worker,
+              new Origins.Held(fate, first, origins.of(worker), gather.commandOf(worker), at));
+          origins.set(worker, Origin.NONE);
           firstResults.remove(worker);
         });
     return taken.keySet();
@@ -84,8 +92,11 @@ public final class GatherResults {
   Set<String> restore(Set<String> names) {
     Set<String> restored = new HashSet<>();
     for (String worker : names) {
-      Origins.Held held = attempts.origins.held.remove(worker);
+      Origins.Held held = attempts.origins.held.get(worker);
       if (held != null) {
+        attempts.origins.held.remove(worker);
+        attempts.origins.set(worker, held.origin());
+        attempts.commands.compute(worker, (any, other) -> held.command().orElse(null));
         workers.set(worker, held.fate());
         firstResults.put(worker, held.first());
         restored.add(worker);

@@ -35,7 +35,10 @@ public final class OriginOperations {
     return operations;
   }
 
-  /** Returns the operation that records a call; see {@link Called}. */
+  /**
+   * Returns the operation that records a {@link Called}. It returns false if another call was
+   * first.
+   */
   public static Operation<Boolean> ofCall(String agent, boolean ofLead, StageCall call) {
     return new AddCall(agent, ofLead, call);
   }
@@ -85,7 +88,7 @@ public final class OriginOperations {
     @Override
     public Step<Boolean> next(SyncPoint point, Moment now, String freshOp) {
       Gather gather = writable(point).orElse(null);
-      return gather == null || gather.origins().of(worker).includes(origin)
+      return gather == null || gather.origins().ofWork(worker).includes(origin)
           ? new Step.Done<>(gather != null)
           : new Step.Append<>(new MadeFrom(freshOp, worker, origin, now), this);
     }
@@ -101,12 +104,15 @@ public final class OriginOperations {
         return new Step.Done<>(false);
       }
       Called record = new Called(freshOp, agent, ofLead, call, now);
+      boolean first = true;
       for (String worker : record.workers(gather)) {
-        if (!gather.origins().callOf(call.run(), worker).equals(Optional.of(call))) {
+        StageCall known = gather.origins().callOf(call.run(), worker).orElse(null);
+        if (known == null) {
           return new Step.Append<>(record, this);
         }
+        first &= known.equals(call);
       }
-      return new Step.Done<>(true);
+      return new Step.Done<>(first);
     }
   }
 

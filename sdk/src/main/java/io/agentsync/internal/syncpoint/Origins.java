@@ -7,8 +7,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -18,8 +20,19 @@ import java.util.Set;
  */
 public final class Origins {
 
-  /** A success that counts in no attempt, until it is kept or dropped. */
-  record Held(Fate fate, FirstResult first) {}
+  /**
+   * A success that counts in no attempt, until it is kept, dropped or replaced.
+   *
+   * @param command the digest of the command line that has made it
+   * @param since when it was last held back
+   */
+  record Held(
+      Fate fate, FirstResult first, Origin origin, Optional<String> command, Instant since) {
+
+    Held with(Fate otherFate, Instant at) {
+      return new Held(otherFate, first, origin, command, at);
+    }
+  }
 
   private record Call(StageCall call, Set<String> workers, Instant at) {}
 
@@ -30,11 +43,32 @@ public final class Origins {
   /** The calls of the newest run that has made any. */
   private final List<Call> calls = new ArrayList<>();
 
+  /** For each worker that has lost a result since, how many of those calls came before that. */
+  private final Map<String, Integer> callsBefore = new HashMap<>();
+
   private Optional<Instant> firstOutdatedCall = Optional.empty();
 
   /** Returns the origin of a worker's result, as far as it is known. */
   public Origin of(String worker) {
+    Held result = held.get(worker);
+    return result == null ? ofWork(worker) : result.origin();
+  }
+
+  /** Does the same for the result that counts, or that the worker is about to deliver. */
+  Origin ofWork(String worker) {
     return byWorker.getOrDefault(worker, Origin.NONE);
+  }
+
+  /** Returns the digest of the command line that has made a result which is held back. */
+  Optional<String> commandOfHeld(String worker) {
+    return Optional.ofNullable(held.get(worker)).flatMap(Held::command);
+  }
+
+  /** Returns the workers whose results were last held back at a time, or later. */
+  public Set<String> heldSince(Instant time) {
+    Set<String> workers = new HashSet<>(held.keySet());
+    workers.removeIf(it -> Objects.requireNonNull(held.get(it)).since().isBefore(time));
+    return workers;
   }
 
   /** Returns the workers whose results are held back. */
@@ -42,9 +76,9 @@ public final class Origins {
     return Collections.unmodifiableSet(held.keySet());
   }
 
-  /** Returns the last call by which a run has received the result of a worker. */
+  /** Returns the first call by which a run has received the result of a worker. */
   public Optional<StageCall> callOf(long run, String worker) {
-    for (int i = calls.size() - 1; i >= 0; i--) {
+    for (int i = callsBefore.getOrDefault(worker, 0); i < calls.size(); i++) {
       Call each = calls.get(i);
       if (each.call().run() == run && each.workers().contains(worker)) {
         return Optional.of(each.call());
@@ -66,17 +100,31 @@ public final class Origins {
     if (!calls.isEmpty() && calls.get(0).call().run() != call.run()) {
       firstOutdatedCall = Optional.of(firstOutdatedCall.orElse(calls.get(0).at()));
       calls.clear();
+      callsBefore.clear();
     }
     calls.add(new Call(call, workers, at));
   }
 
-  /** Forgets a worker whose result is gone, or is about to be made again. */
-  void forget(String worker) {
+  /** Replaces the origin of a worker's work, as when its result is held back or kept. */
+  void set(String worker, Origin origin) {
+    byWorker.put(worker, origin);
+  }
+
+  /** Forgets how a worker has worked before, because it is about to make a new result. */
+  void beginAgain(String worker) {
     byWorker.remove(worker);
+    if (!calls.isEmpty()) {
+      callsBefore.put(worker, calls.size());
+    }
+  }
+
+  /** Forgets a worker whose result is gone for good. */
+  void forget(String worker) {
     held.remove(worker);
+    beginAgain(worker);
   }
 
   void forgetResults() {
-    held.replaceAll((worker, it) -> new Held(it.fate().withoutResult(), it.first()));
+    held.replaceAll((worker, it) -> it.with(it.fate().withoutResult(), it.since()));
   }
 }

@@ -160,7 +160,7 @@ public final class TrimmedGather {
   private void carry(Gather oldest, String worker, Fate fate, FirstResult first) {
     Moment at = new Moment(first.at(), Optional.empty(), 0);
     Deliver success = new Deliver(op(), worker, fate.result(), fate.bytes(), Optional.empty(), at);
-    add(new Carry(success, oldest.commandOf(worker), outdated.pinned().contains(worker)));
+    add(new Carry(success, oldest.commandOfResult(worker), outdated.pinned().contains(worker)));
     OriginOperations.parts(oldest.origins().of(worker))
         .forEach(part -> add(new MadeFrom(op(), worker, part, at)));
   }
