@@ -54,7 +54,7 @@ public final class WatchedFiles {
     this.onReading = onReading;
   }
 
-  /** Reads those of some files that have not been seen yet, all at once. */
+  /** Reads the files that have not been seen yet, in one pass. */
   public void readAll(Collection<Path> wanted) {
     Map<Path, Watched> unread = new LinkedHashMap<>();
     wanted.stream()

@@ -65,7 +65,8 @@ public final class UnreadInput {
       throws IOException {
     boolean hasData = call.input().available() > 0;
     if (!(call.input() instanceof FileInputStream input)) {
-      return hasData;
+      warnIf(hasData, call, id);
+      return false;
     }
     Optional<String> file = regularFile(STDIN);
     if (file.isPresent()) {
@@ -79,15 +80,19 @@ public final class UnreadInput {
       return false;
     }
     InputOrigin origin = InputOrigin.ofThisProcess();
-    if (hasData && (origin == InputOrigin.SHARED || origin == InputOrigin.UNKNOWN)) {
-      // The data may as well be meant for a later command of the caller.
-      call.messages().printError("warning: " + notPassed(id));
-    }
+    warnIf(hasData && (origin == InputOrigin.SHARED || origin == InputOrigin.UNKNOWN), call, id);
     return switch (origin) {
       case SHELL -> hasData || !hasEnded(input);
       case PROGRAM -> hasData;
       case LOOP, SHARED, UNKNOWN -> false;
     };
+  }
+
+  /** Warns of data that may as well be meant for a later command of the caller. */
+  private static void warnIf(boolean unread, Invocation call, String id) {
+    if (unread) {
+      call.messages().printError("warning: " + notPassed(id));
+    }
   }
 
   /** A loop leaves an exhausted pipe to the commands that it has started in the background. */

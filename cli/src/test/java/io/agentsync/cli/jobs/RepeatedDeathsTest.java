@@ -85,7 +85,17 @@ class RepeatedDeathsTest {
   @Test
   void theDeathsAtAStepAreCounted() throws Exception {
     for (int i = 0; i < 2; i++) {
-      die("step", "plan", "--job", "step", "--timeout", "10m", "sh", "-c", "kill -9 $PPID");
+      die(
+          "step",
+          "plan",
+          "--stdin",
+          "--job",
+          "step",
+          "--timeout",
+          "10m",
+          "sh",
+          "-c",
+          "kill -9 $PPID");
     }
     assertThat(screen("diagnose", "--job", "step")).contains("died here 2 times in a row");
   }

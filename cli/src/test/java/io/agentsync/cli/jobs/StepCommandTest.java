@@ -116,7 +116,7 @@ class StepCommandTest {
 
   @Test
   void withoutTheOption_standardInputIsEmpty() {
-    Ran ran = stepReading(new byte[0], "cat");
+    Ran ran = stepReading(new byte[] {'a'}, "cat");
     assertThat(ran.out()).isEmpty();
     assertThat(ran.code()).isZero();
   }

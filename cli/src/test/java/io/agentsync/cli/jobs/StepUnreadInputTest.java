@@ -104,7 +104,7 @@ class StepUnreadInputTest {
   static Stream<Arguments> inputsOfUnknownReaders() {
     return inBothShells(
         "printf 'STEP\\ntrue\\n' >script2; cat script2 | bash -e",
-        "ask() { STEP; :; }; cat list | ask");
+        "# read the list\nask() { STEP; :; }; cat list | ask");
   }
 
   @ParameterizedTest

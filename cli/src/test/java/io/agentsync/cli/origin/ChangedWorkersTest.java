@@ -146,6 +146,41 @@ class ChangedWorkersTest {
   }
 
   @Test
+  void aFallbackDoesNotHideThatTheLeadWasFirst() {
+    deliver("a", "old");
+    project.gather("a");
+    beginRun();
+    project.gather("a");
+
+    project.exec("a", List.of("echo", "new"));
+    deliver("a", "old");
+
+    assertThat(project.isHealthy()).isFalse();
+  }
+
+  @Test
+  void theSecondRoundOfAWorkerMayBeRetried() {
+    beginRun();
+    deliver("a", "draft");
+    project.gather("a");
+    project.exec("a", List.of("false"));
+
+    deliver("a", "final");
+
+    assertThat(resultOf(project.gather("a"), "a")).isEqualTo("final");
+  }
+
+  @Test
+  void aResultThatIsHeldBackRemembersItsEnvironment() {
+    beginRun();
+    deliver("a", "answer");
+    project.exec("a", List.of("false"));
+    project.environment.put("MODEL", "large");
+
+    assertThat(project.exec("a", List.of("echo", "answer")).err()).contains("another environment");
+  }
+
+  @Test
   void oneRunMayGatherOneWorkerTwice() {
     beginRun();
     deliver("a", "first");

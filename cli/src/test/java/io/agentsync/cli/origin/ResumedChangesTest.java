@@ -120,6 +120,24 @@ class ResumedChangesTest {
   }
 
   @Test
+  void theOldCommandDoesNotBringItsResultBack_whileTheNewOneIsRunning() throws Exception {
+    Ran ran =
+        shell(
+            """
+            work() { sync-diag exec a --deliver-to s --stdout -q -- "$@"; }
+            work echo old
+            work sh -c 'touch began; until [ -e go ]; do sleep 0.1; done; echo new' &
+            until [ -e began ]; do sleep 0.1; done
+            work echo old || echo refused
+            touch go; wait
+            sync-diag gather s --agent lead --from a --timeout 2m -q --results-dir r >/dev/null
+            cat r/a.txt
+            """);
+
+    assertThat(ran.out()).isEqualTo("refused\nnew\n");
+  }
+
+  @Test
   void theDirectoryOfResumeCounts_soAScriptMayChangeItsOwn() throws Exception {
     String job =
         "sync-diag resume -- sh -c 'cd \"$0\" && sync-diag step s --timeout 2m -- echo it' ";

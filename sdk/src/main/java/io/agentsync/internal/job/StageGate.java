@@ -52,7 +52,7 @@ public final class StageGate {
   private static final int REFUSED = 2;
 
   private static final String STOPPED_BEFORE =
-      "an earlier call of this stage could not reuse its stored results. Run it again with --changed keep or --changed repeat";
+      "an earlier call of this stage in the same run has stopped. Follow the advice that it has printed, and run the job again under resume";
 
   /**
    * What the gate has found and done.
@@ -160,7 +160,8 @@ public final class StageGate {
       }
       Map<How, List<String>> revisions = revisions(found, decision, command);
       Optional<Stop> stop = decision instanceof Stop it ? Optional.of(it) : Optional.empty();
-      if (!revisions.isEmpty() && context.job().cancellation().isPresent()) {
+      if (!revisions.isEmpty()
+          && (context.job().cancellation().isPresent() || (!leads && isWorking(found)))) {
         // The stage is refused for that reason.
         return Passage.OPEN;
       }
@@ -173,6 +174,11 @@ public final class StageGate {
         return new Passage(found.workers(), finished, stop);
       }
     }
+  }
+
+  /** Keeping a result for a worker that is running in another process would discard its work. */
+  private boolean isWorking(StoredOrigins found) {
+    return !context.job().reopening().running(id, Set.copyOf(found.workers())).isEmpty();
   }
 
   private static boolean isOfOtherCommand(StoredOrigins.Result result, Optional<String> command) {

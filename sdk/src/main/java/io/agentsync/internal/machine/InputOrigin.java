@@ -15,7 +15,7 @@ public enum InputOrigin {
   /** Another program has created it for this process. Many do so without ever writing to it. */
   PROGRAM,
 
-  /** A calling shell has it open too, and its script reads lines. */
+  /** A calling shell has it open too, and its script has a loop that reads lines. */
   LOOP,
 
   /**
@@ -39,7 +39,8 @@ public enum InputOrigin {
               + "(?:(?!--stdin)[^\n;&|()`<'\"\\\\]|\\\\[\\s\\S]|'[^']*+'|\"[^\"]*+\"|\\([^()\n]*+\\)|(?<=>)&)*+<<");
 
   private static final Pattern LIKE_DASH = Pattern.compile("(a|da)?sh|busybox");
-  private static final Pattern READS_LINES = Pattern.compile("\\bread\\s");
+  private static final Pattern READS_LINES =
+      Pattern.compile("(?m)^[^#\n]*\\b(while|until)\\b[^#\n]*\\bread\\s");
 
   /** Examines the callers of this process. */
   public static InputOrigin ofThisProcess() {

@@ -418,7 +418,7 @@ public record JobReopening(
   }
 
   /** Returns the processes of the workers that are still registered for a gather, and alive. */
-  Map<String, String> running(String gatherId, Set<String> workers) {
+  public Map<String, String> running(String gatherId, Set<String> workers) {
     AgentReader reader = new AgentReader(store, time, Scope.ofJob(job));
     Map<String, Registration> assigned = new HashMap<>();
     // The next start of a worker reports that it cannot be read.

@@ -21,7 +21,8 @@ import java.util.Set;
  * @param attempt the newest attempt
  * @param workers the worker for each input
  * @param results the results, by the position of their input
- * @param stoppedBefore whether the caller's run has stopped the stage for other inputs
+ * @param stoppedBefore whether the caller's run has stopped the stage, and this call would hide
+ *     that
  */
 public record StoredOrigins(
     long attempt,
@@ -83,12 +84,11 @@ public record StoredOrigins(
     boolean received =
         run.filter(it -> newest.queries().wasReceivedSince(worker, Instant.ofEpochMilli(it)))
             .isPresent();
+    Result result = result(newest, worker, only, run, received);
+    // The lead was first, and the script now falls back on the command of the old result.
+    boolean stopped = received && result.held() && result.call().isEmpty();
     return new StoredOrigins(
-        newest.number(),
-        newest.open(),
-        only,
-        stored ? Map.of(0, result(newest, worker, only, run, received)) : Map.of(),
-        false);
+        newest.number(), newest.open(), only, stored ? Map.of(0, result) : Map.of(), stopped);
   }
 
   private static Result result(

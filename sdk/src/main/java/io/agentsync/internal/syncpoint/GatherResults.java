@@ -1,7 +1,6 @@
 package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.syncpoint.Workers.Fate;
-import io.agentsync.model.report.Origin;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Instant;
 import java.util.HashMap;
@@ -79,10 +78,7 @@ public final class GatherResults {
     taken.forEach(
         (worker, fate) -> {
           FirstResult first = Objects.requireNonNull(firsts.get(worker)).inNextAttempt();
-          origins.held.put(
-              worker,
-              new Origins.Held(fate, first, origins.of(worker), gather.commandOf(worker), at));
-          origins.set(worker, Origin.NONE);
+          origins.hold(worker, fate, first, gather.commandOf(worker), at);
           firstResults.remove(worker);
         });
     return taken.keySet();
@@ -92,10 +88,8 @@ public final class GatherResults {
   Set<String> restore(Set<String> names) {
     Set<String> restored = new HashSet<>();
     for (String worker : names) {
-      Origins.Held held = attempts.origins.held.get(worker);
+      Origins.Held held = attempts.origins.release(worker);
       if (held != null) {
-        attempts.origins.held.remove(worker);
-        attempts.origins.set(worker, held.origin());
         attempts.commands.compute(worker, (any, other) -> held.command().orElse(null));
         workers.set(worker, held.fate());
         firstResults.put(worker, held.first());

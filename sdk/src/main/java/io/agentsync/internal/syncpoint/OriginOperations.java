@@ -106,7 +106,7 @@ public final class OriginOperations {
       Called record = new Called(freshOp, agent, ofLead, call, now);
       boolean first = true;
       for (String worker : record.workers(gather)) {
-        StageCall known = gather.origins().callOf(call.run(), worker).orElse(null);
+        StageCall known = gather.origins().callOfWork(call.run(), worker).orElse(null);
         if (known == null) {
           return new Step.Append<>(record, this);
         }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a gather knows about how its results were made, and the results that it holds back because
@@ -24,17 +25,23 @@ public final class Origins {
    * A success that counts in no attempt, until it is kept, dropped or replaced.
    *
    * @param command the digest of the command line that has made it
+   * @param call the call that had received it
    * @param since when it was last held back
    */
   record Held(
-      Fate fate, FirstResult first, Origin origin, Optional<String> command, Instant since) {
+      Fate fate,
+      FirstResult first,
+      Origin origin,
+      Optional<String> command,
+      Optional<Call> call,
+      Instant since) {
 
     Held with(Fate otherFate, Instant at) {
-      return new Held(otherFate, first, origin, command, at);
+      return new Held(otherFate, first, origin, command, call, at);
     }
   }
 
-  private record Call(StageCall call, Set<String> workers, Instant at) {}
+  record Call(StageCall call, Set<String> workers, Instant at) {}
 
   final Map<String, Held> held = new HashMap<>();
 
@@ -78,10 +85,23 @@ public final class Origins {
 
   /** Returns the first call by which a run has received the result of a worker. */
   public Optional<StageCall> callOf(long run, String worker) {
+    Held result = held.get(worker);
+    return inRun(run, result == null ? firstCall(worker) : result.call());
+  }
+
+  /** Does the same for the result that counts, or that the worker is about to deliver. */
+  Optional<StageCall> callOfWork(long run, String worker) {
+    return inRun(run, firstCall(worker));
+  }
+
+  private static Optional<StageCall> inRun(long run, Optional<Call> call) {
+    return call.map(Call::call).filter(it -> it.run() == run);
+  }
+
+  private Optional<Call> firstCall(String worker) {
     for (int i = callsBefore.getOrDefault(worker, 0); i < calls.size(); i++) {
-      Call each = calls.get(i);
-      if (each.call().run() == run && each.workers().contains(worker)) {
-        return Optional.of(each.call());
+      if (calls.get(i).workers().contains(worker)) {
+        return Optional.of(calls.get(i));
       }
     }
     return Optional.empty();
@@ -105,9 +125,24 @@ public final class Origins {
     calls.add(new Call(call, workers, at));
   }
 
-  /** Replaces the origin of a worker's work, as when its result is held back or kept. */
-  void set(String worker, Origin origin) {
-    byWorker.put(worker, origin);
+  /** Sets a success aside with all that is known about it, because its worker may work again. */
+  void hold(String worker, Fate fate, FirstResult first, Optional<String> command, Instant at) {
+    held.put(worker, new Held(fate, first, ofWork(worker), command, firstCall(worker), at));
+    beginAgain(worker);
+  }
+
+  /** Undoes {@link #hold}, and returns the success; null if there is none. */
+  @Nullable Held release(String worker) {
+    Held result = held.remove(worker);
+    if (result != null) {
+      beginAgain(worker);
+      add(worker, result.origin());
+      result
+          .call()
+          .filter(it -> !calls.isEmpty() && calls.get(0).call().run() == it.call().run())
+          .ifPresent(it -> calls.add(new Call(it.call(), Set.of(worker), it.at())));
+    }
+    return result;
   }
 
   /** Forgets how a worker has worked before, because it is about to make a new result. */
