@@ -2,6 +2,7 @@ package io.agentsync.cli.origin;
 
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.TypedArguments;
+import io.agentsync.internal.machine.PathSyntax;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -43,8 +44,7 @@ final class NamedPaths {
   }
 
   private Optional<Path> find(String word) {
-    return resolve(nameIn(word))
-        .filter(it -> !isSpecial(it.normalize().toString()) && !isInstalled(it));
+    return resolve(nameIn(word)).filter(it -> !PathSyntax.isOfKernel(it) && !isInstalled(it));
   }
 
   /** Returns the value in {@code --option=VALUE}, or else the whole word. */
@@ -58,11 +58,6 @@ final class NamedPaths {
     } catch (InvalidPathException e) {
       return Optional.empty();
     }
-  }
-
-  /** The files in /dev/shm are as ordinary as any. */
-  private static boolean isSpecial(String name) {
-    return name.startsWith("/proc/") || (name.startsWith("/dev/") && !name.startsWith("/dev/shm/"));
   }
 
   /** The Python of a virtual environment is a link to an installed program. */

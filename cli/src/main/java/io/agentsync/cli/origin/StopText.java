@@ -10,10 +10,10 @@ import java.util.SortedSet;
 /**
  * Words the stop of a stage: for its caller, and as the failure that the store keeps.
  *
- * @param resumed whether the stage runs under {@code resume}, which can pass an option on
+ * @param inRun whether the stage runs under {@code resume}, which can pass an option on
  * @param renewed the results that are outdated whatever the user chooses, and so are held back too
  */
-record StopText(Stage stage, boolean resumed, Set<Integer> renewed) {
+record StopText(Stage stage, boolean inRun, Set<Integer> renewed) {
 
   private static final int MOST_NAMED = 3;
 
@@ -75,6 +75,6 @@ record StopText(Stage stage, boolean resumed, Set<Integer> renewed) {
   }
 
   private String where() {
-    return resumed ? " to this stage or to resume" : "";
+    return inRun ? " to this stage or to resume" : "";
   }
 }

@@ -25,6 +25,12 @@ public enum PathSyntax {
         : Optional.empty();
   }
 
+  /** Returns whether an absolute path is a device, or a file that the kernel makes up. */
+  public static boolean isOfKernel(Path path) {
+    String name = path.normalize().toString();
+    return name.startsWith("/proc/") || (name.startsWith("/dev/") && !name.startsWith("/dev/shm/"));
+  }
+
   /** Returns whether a path means the same file in every working directory. */
   public boolean isAbsolute(String path) {
     return this == ONE_ROOT ? path.startsWith("/") : hasDrive(path);
