@@ -51,7 +51,6 @@ class ArchitectureTest {
   private static final String SYNCPOINT = ROOT + "syncpoint..";
   private static final String STATE = ROOT + "state..";
   private static final String REGISTRY = ROOT + "registry..";
-  private static final String RESTART = ROOT + "restart..";
   private static final String DEADLOCK = ROOT + "deadlock..";
   private static final String DIAGNOSIS = ROOT + "diagnosis..";
   private static final String HISTORY = ROOT + "history..";
@@ -69,7 +68,7 @@ class ArchitectureTest {
   private static final String ENGINE = ROOT + "engine..";
   private static final String MACHINE = ROOT + "machine..";
   private static final String[] PURE = {
-    MODEL, STATE, SYNCPOINT, REGISTRY, RESTART, DEADLOCK, DIAGNOSIS, HISTORY, JUDGE, ALERT
+    MODEL, STATE, SYNCPOINT, REGISTRY, DEADLOCK, DIAGNOSIS, HISTORY, JUDGE, ALERT
   };
   private static final String[] VALUES = {
     "java.lang..",
@@ -90,9 +89,6 @@ class ArchitectureTest {
   @ArchTest static final ArchRule syncpointDependsOnModel = pure(SYNCPOINT, STATE, MODEL);
 
   @ArchTest static final ArchRule registryDependsOnModel = pure(REGISTRY, STATE, MODEL);
-
-  @ArchTest
-  static final ArchRule restartsDependOnRecords = pure(RESTART, SYNCPOINT, REGISTRY, STATE, MODEL);
 
   @ArchTest
   static final ArchRule deadlockDependsOnSyncPoints = pure(DEADLOCK, SYNCPOINT, STATE, MODEL);

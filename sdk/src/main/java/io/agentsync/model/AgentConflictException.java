@@ -4,7 +4,10 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-/** Thrown when an agent cannot be registered because another agent is using its name. */
+/**
+ * Thrown when an agent cannot be registered, or cannot arrive at a sync point, because another
+ * agent is using its name.
+ */
 public final class AgentConflictException extends AgentSyncException {
   private static final long serialVersionUID = 1L;
 
@@ -54,6 +57,22 @@ public final class AgentConflictException extends AgentSyncException {
                 + " give each agent its own name. "
                 + USE_JOBS)
             .formatted(agentId, store, holder(process, since)));
+  }
+
+  /**
+   * Creates an exception for a name under which another process has arrived at a sync point. This
+   * is only for the library.
+   *
+   * @hidden
+   */
+  public static AgentConflictException waitingAlready(
+      String agentId, String syncId, String store, Optional<String> process, Instant since) {
+    return new AgentConflictException(
+        agentId,
+        process,
+        since,
+        "Another process has arrived at %s as agent \"%s\" (%s), so this call was refused. Stop that process, or wait for it to finish. To let runs overlap, give each run its own job. The store is %s."
+            .formatted(syncId, agentId, holder(process, since), store));
   }
 
   /**

@@ -24,7 +24,8 @@ public enum CauseKind {
    */
   FAILED,
   /**
-   * An agent died after arriving. Its arrival still counts, but it will not receive the result.
+   * An agent died after arriving, and its arrival has not been withdrawn yet. That happens before
+   * the wait can succeed, unless the arrival is meant to last, as at a phase.
    *
    * <p>In a gather, a lead has died. No result is lost, so restart the lead.
    */

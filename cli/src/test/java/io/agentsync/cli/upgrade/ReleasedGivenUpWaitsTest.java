@@ -84,8 +84,8 @@ class ReleasedGivenUpWaitsTest {
   /** These fields show in the tool's output only while a wait is open or recent. */
   private static void assertFields(JournalStore store) throws Exception {
     assertThat(read(store, AgentJournals.of("editor"), AgentRecordCodec::decode, Register.class))
-        .extracting(Register::waited)
-        .containsExactly(false, true);
+        .extracting(Register::number)
+        .containsExactly(1L, 2L);
     assertThat(read(store, syncPoint("publish"), SyncRecordCodec::decode, Mismatch.class))
         .extracting(Mismatch::listed)
         .containsExactly(true);

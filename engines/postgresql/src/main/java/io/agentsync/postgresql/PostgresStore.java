@@ -36,6 +36,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -87,13 +88,12 @@ final class PostgresStore
   }
 
   @Override
-  public Duration sessionTimeout() {
-    return shared.database.location.sessionTimeout();
-  }
-
-  @Override
-  public boolean anyHasExtraTime(Set<String> sessions) {
-    return shared.observer.anyHasExtraTime(tables, sessions);
+  public Set<String> outlived(Set<String> sessions, Duration silence) {
+    // A session without a connection will either get one or expire, even after a restart.
+    return shared.observer.timeoutsOfConnected(tables, sessions).entrySet().stream()
+        .filter(it -> ExpiringSessions.longestLife(it.getValue()).compareTo(silence) <= 0)
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
   }
 
   @Override

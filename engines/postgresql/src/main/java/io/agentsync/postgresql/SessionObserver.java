@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,13 +114,10 @@ final class SessionObserver {
               OR seen < now() AND now() < pg_postmaster_start_time())
           """;
 
-  /** Finds the sessions that {@link #JUDGE} has given extra time, or will at their first check. */
-  private static final String EXTRA_TIME =
+  private static final String CONNECTED =
       """
-      SELECT FROM session LEFT JOIN sign_of_life USING (process)
-      WHERE id = ANY (?) AND NOT dead AND NOT is_connected(process) AND (seen IS NULL
-        OR seen < pg_postmaster_start_time() AND pg_postmaster_start_time() <= now() + interval '30 s'
-        OR seen BETWEEN clock_timestamp() AND clock_timestamp() + interval '30 s')
+      SELECT id, (extract(epoch FROM timeout) * 1000)::bigint FROM session
+      WHERE id = ANY (?) AND NOT dead AND is_connected(process)
       """;
 
   /**
@@ -177,8 +175,15 @@ final class SessionObserver {
         .toList();
   }
 
-  boolean anyHasExtraTime(Tables tables, Collection<String> ids) {
-    return !tables.query(EXTRA_TIME, row -> true, (Object) valid(ids)).isEmpty();
+  /** Returns the timeouts of the given sessions whose processes are connected. */
+  Map<String, Duration> timeoutsOfConnected(Tables tables, Collection<String> ids) {
+    return tables
+        .query(
+            CONNECTED,
+            row -> Map.entry(row.getString(1), Duration.ofMillis(row.getLong(2))),
+            (Object) valid(ids))
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   private static String[] valid(Collection<String> ids) {

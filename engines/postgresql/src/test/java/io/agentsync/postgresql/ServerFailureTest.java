@@ -136,43 +136,15 @@ class ServerFailureTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"restart,true", "crash,true", "connections,false"})
-  void extraTimeIsReportedBeforeAndAfterTheFirstCheck(String how, boolean extra) {
+  @ValueSource(strings = {"restart", "crash", "connections"})
+  void sp26_aSessionWithoutAConnectionNeverOutlivesItsTimeout(String how) {
     String session = silentSession();
 
     fail(how);
 
-    assertThat(hasExtraTime(session)).isEqualTo(extra);
-    probe(location, session);
-    assertThat(hasExtraTime(session)).isEqualTo(extra);
-  }
-
-  /** A clock that has been set back leaves a sign of life in the future. */
-  @ParameterizedTest
-  @ValueSource(strings = {"now()", "now() + interval '1 h'"})
-  void aSignOfLifeSinceTheRestartLeavesNoExtraTime(String seen) {
-    String session = silentSession();
-    server.restart();
-
-    server.sql("UPDATE s.sign_of_life SET seen = " + seen);
-
-    assertThat(hasExtraTime(session)).isFalse();
-  }
-
-  @Test
-  void theExtraTimeOfAnotherSessionIsNotReported() {
-    silentSession();
-    server.restart();
-
-    try (JournalStore store = open(location);
-        JournalStore.Session own = store.openSession(new ManualTime().now())) {
-      assertThat(hasExtraTime(own.id())).isFalse();
-    }
-  }
-
-  private boolean hasExtraTime(String session) {
     try (JournalStore observer = open(apart(location))) {
-      return ((ExpiringSessions) observer).anyHasExtraTime(Set.of(session));
+      assertThat(((ExpiringSessions) observer).outlived(Set.of(session), Duration.ofDays(1)))
+          .isEmpty();
     }
   }
 

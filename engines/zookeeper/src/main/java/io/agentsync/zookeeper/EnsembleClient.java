@@ -153,6 +153,11 @@ final class EnsembleClient implements AutoCloseable {
     return Duration.ofMillis(connected(System.nanoTime()).getSessionTimeout());
   }
 
+  /** Returns how long the present connection has lasted. */
+  Duration connectedFor() {
+    return connection.sinceStateChange();
+  }
+
   /** Returns whether the ensemble has refused the credentials of this client. */
   boolean refused() {
     return connection.refused();

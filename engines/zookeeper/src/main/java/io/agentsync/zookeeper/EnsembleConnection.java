@@ -52,6 +52,7 @@ final class EnsembleConnection implements AutoCloseable {
   private Duration pause = Duration.ZERO;
 
   private final AtomicInteger stateChanges = new AtomicInteger();
+  private volatile long stateChangedAt = System.nanoTime();
 
   /** The connected client; null while there is no connection. */
   private volatile @Nullable ZooKeeper client;
@@ -73,6 +74,10 @@ final class EnsembleConnection implements AutoCloseable {
   /** Returns a number that changes whenever a connection is made or lost. */
   int stateChanges() {
     return stateChanges.get();
+  }
+
+  Duration sinceStateChange() {
+    return Duration.ofNanos(System.nanoTime() - stateChangedAt);
   }
 
   boolean closed() {
@@ -215,6 +220,7 @@ final class EnsembleConnection implements AutoCloseable {
     try {
       if (from.equals(curator)) {
         stateChanges.incrementAndGet();
+        stateChangedAt = System.nanoTime();
         ZooKeeper present = state.isConnected() && !closed ? clientOf(from) : null;
         connected = present != null && present.getState().isConnected();
         client = connected ? present : null;

@@ -1,10 +1,13 @@
 package io.agentsync.zookeeper;
 
+import io.agentsync.internal.engine.ExpiringSessions;
 import io.agentsync.internal.engine.SessionDescription;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.journal.SessionState;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Reads sessions, and decides whether they are alive. This is how the engine proves that a process
@@ -26,7 +30,7 @@ import java.util.regex.Pattern;
  */
 record SessionReader(Znodes znodes, ZnodePaths paths) {
 
-  private static final Pattern PAGE = Pattern.compile("[0-9]{1,9}");
+  private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
 
   List<SessionInfo> list() {
     List<String> ids = valid(znodes.children(paths.sessions()));
@@ -77,6 +81,30 @@ record SessionReader(Znodes znodes, ZnodePaths paths) {
     return found;
   }
 
+  /** See {@link ExpiringSessions#outlived}. */
+  Set<String> outlived(Set<String> sessions, Duration silence) {
+    EnsembleClient client = znodes.client();
+    List<String> ids = valid(sessions);
+    ReadBatch batch = new ReadBatch(client);
+    ids.forEach(id -> addInfo(id, batch));
+    batch.sendIgnoringRefusals();
+    // A new leader starts every timeout again, and drops every connection.
+    Duration counted = Collections.min(List.of(silence, client.connectedFor()));
+    return ids.stream()
+        .filter(id -> info(id, batch).filter(it -> it.life() == Life.ALIVE).isPresent())
+        .filter(id -> ExpiringSessions.longestLife(timeoutOf(id, batch)).compareTo(counted) <= 0)
+        .collect(Collectors.toSet());
+  }
+
+  private Duration timeoutOf(String id, ReadBatch batch) {
+    return batch
+        .data(paths.session(id))
+        .flatMap(znode -> SessionDescription.read(znode.data()).get(ZooKeeperSession.TIMEOUT))
+        .filter(NUMBER.asMatchPredicate())
+        .map(millis -> Duration.ofMillis(Long.parseLong(millis)))
+        .orElseGet(znodes.client()::sessionTimeout);
+  }
+
   private static List<String> valid(Collection<String> ids) {
     return ids.stream().filter(ZnodePaths::isSessionId).sorted().toList();
   }
@@ -120,7 +148,7 @@ record SessionReader(Znodes znodes, ZnodePaths paths) {
     String parent = paths.sessionNotes(id);
     Map<Integer, String> pages = new HashMap<>();
     for (String name : batch.children(parent)) {
-      if (PAGE.matcher(name).matches()) {
+      if (NUMBER.matcher(name).matches()) {
         pages.put(Integer.parseInt(name), parent + "/" + name);
       }
     }

@@ -26,6 +26,9 @@ final class ZooKeeperSession implements Session {
   /** The property of a session that its process is deleting, and that leaves no trace. */
   static final String CLOSED = "closed";
 
+  /** The property with the session timeout that the ensemble has granted, in milliseconds. */
+  static final String TIMEOUT = "timeoutMillis";
+
   private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperSession.class);
 
   private final EnsembleClient client;
@@ -53,7 +56,9 @@ final class ZooKeeperSession implements Session {
     this.znodes = znodes;
     this.paths = paths;
     this.onEnd = onEnd;
-    this.description = SessionDescription.ofThisProcess(began);
+    this.description =
+        SessionDescription.ofThisProcess(began)
+            .with(TIMEOUT, Optional.of(Long.toString(client.sessionTimeout().toMillis())));
     this.notes = new NotePages(client);
   }
 

@@ -151,8 +151,8 @@ final class ZooKeeperStore
   }
 
   @Override
-  public Duration sessionTimeout() {
-    return client.sessionTimeout();
+  public Set<String> outlived(Set<String> sessions, Duration silence) {
+    return sessionReader.outlived(sessions, silence);
   }
 
   @Override

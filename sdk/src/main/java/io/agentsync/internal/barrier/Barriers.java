@@ -1,15 +1,12 @@
 package io.agentsync.internal.barrier;
 
 import io.agentsync.internal.codec.SyncRecordCodec;
-import io.agentsync.internal.diagnosis.text.OldArrivals;
 import io.agentsync.internal.follow.KeptRounds;
-import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.session.ArrivalLog.Call;
 import io.agentsync.internal.session.SyncFuture;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.syncpoint.DeclareOperation;
 import io.agentsync.internal.syncpoint.Gather;
-import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.PhaseCall;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.WithdrawOperation;
@@ -17,15 +14,12 @@ import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.Names;
-import io.agentsync.model.SpecConflictException;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.text.StoredPayload;
-import io.agentsync.model.text.Text;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -50,31 +44,7 @@ public final class Barriers {
     DeclareOperation declare =
         new DeclareOperation(
             syncId, point.space().in(context.location()), spec, given, Optional.empty());
-    try {
-      return context.session().run(point, declare).inRun(context.run());
-    } catch (SpecConflictException conflict) {
-      throw context.run().isPresent()
-          ? conflict
-          : context
-              .session()
-              .findInMemory(
-                  point, state -> state.open().flatMap(it -> withDeadArrivals(declare, it)))
-              .orElse(conflict);
-    }
-  }
-
-  /** Returns the conflict with a generation in which dead agents have arrived (SP-26). */
-  private Optional<SpecConflictException> withDeadArrivals(
-      DeclareOperation declare, Generation open) {
-    SignsOfLifeReader sessions = new SignsOfLifeReader(context.store());
-    sessions.prefetch(open.claims().stream().flatMap(it -> it.session().stream()).toList());
-    Set<String> agents = open.died(sessions.ofArrivals()::isDead);
-    if (agents.isEmpty()) {
-      return Optional.empty();
-    }
-    OldArrivals dead = new OldArrivals(declare.syncId(), open.number(), agents, true);
-    Text repair = context.audience().text(List.of(dead.repair(false)));
-    return Optional.of(declare.conflictWith(open.spec(), "\n" + dead.fact() + ". " + repair));
+    return context.session().run(point, declare).inRun(context.run());
   }
 
   public CompletableFuture<SyncResult> joinAsDeclared(

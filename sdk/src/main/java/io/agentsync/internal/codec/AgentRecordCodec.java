@@ -154,8 +154,7 @@ public final class AgentRecordCodec {
               slot(in),
               process(in),
               profile(in),
-              in.moment(),
-              in.optionalFlag("waited"));
+              in.moment());
       case "status" ->
           new StatusChange(
               in.id("op"),
@@ -191,7 +190,7 @@ public final class AgentRecordCodec {
       out.put("kind", "register").put("op", it.op()).put("number", it.number());
       out.put("replaces", it.replaces()).put("session", it.session());
       process(out.put("slot", it.slot()), it.process());
-      profile(out, it.profile()).at(it.at()).putIfTrue("waited", it.waited());
+      profile(out, it.profile()).at(it.at());
     } else if (record instanceof StatusChange it) {
       out.put("kind", "status").put("op", it.op()).put("registration", it.registration());
       out.put("status", it.status().name()).put("action", it.action()).put("needs", it.needs());

@@ -23,6 +23,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.internal.syncpoint.SyncRecord.Removed;
+import io.agentsync.internal.syncpoint.SyncRecord.Replay;
 import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
 import io.agentsync.internal.syncpoint.WithdrawalReason;
@@ -141,21 +142,27 @@ public final class SyncRecordCodec {
   static SyncRecord read(FieldReader in) throws DamagedRecordException, UnknownFormatException {
     String kind = in.text("kind");
     return switch (kind) {
-      case "arrive" ->
-          new Arrive(
-              in.id("op"),
-              in.positive("generation"),
-              in.agent("agent"),
-              in.optionalId("session"),
-              view(in),
-              in.optionalTimeout("timeoutMillis"),
-              in.optionalCount("atLeast"),
-              in.constant("status", ArrivalStatus.values(), ArrivalStatus.OK),
-              SubclassCodec.attach(in.payload(), SubclassCodec.read(in)),
-              in.flag("blocking"),
-              PhaseCodec.readMembership(in),
-              caller(in),
-              in.moment());
+      case "arrive" -> {
+        Arrive it =
+            new Arrive(
+                in.id("op"),
+                in.positive("generation"),
+                in.agent("agent"),
+                in.optionalId("session"),
+                view(in),
+                in.optionalTimeout("timeoutMillis"),
+                in.optionalCount("atLeast"),
+                in.constant("status", ArrivalStatus.values(), ArrivalStatus.OK),
+                SubclassCodec.attach(in.payload(), SubclassCodec.read(in)),
+                in.flag("blocking"),
+                PhaseCodec.readMembership(in),
+                caller(in),
+                in.moment());
+        yield Boolean.TRUE.equals(in.find("replay")) && it.view().like().isPresent()
+            ? new Replay(
+                it.op(), it.generation(), it.view().like().get(), it.agent(), it.session(), it.at())
+            : it;
+      }
       case "ended" ->
           new Ended(
               in.id("op"),
@@ -351,8 +358,11 @@ public final class SyncRecordCodec {
     if ("gave-up".equals(fields.get("kind"))) {
       return gaveUp(FieldReader.of(fields));
     }
+    if ("died".equals(fields.get("kind"))) {
+      return Optional.of(WithdrawalReason.Death.WHILE_WAITING);
+    }
     return "restart".equals(fields.get("kind"))
-        ? Optional.of(WithdrawalReason.RESTART)
+        ? Optional.of(WithdrawalReason.Death.BEFORE_RESTART)
         : Optional.empty();
   }
 
@@ -370,6 +380,10 @@ public final class SyncRecordCodec {
     if (record instanceof Declare it) {
       out.put("kind", "declare").put("op", it.op()).put("generation", it.generation());
       out.spec(it.spec()).at(it.at());
+    } else if (record instanceof Replay it) {
+      out.put("kind", "arrive").put("op", it.op()).put("generation", it.generation());
+      out.put("agent", it.agent()).put("session", it.session()).put("like", it.nonce());
+      out.at(it.at()).putIfTrue("replay", true);
     } else if (record instanceof Mismatch it) {
       begin(out, "mismatch", it.op(), it.generation(), it.nonce());
       out.put("agent", it.agent()).put("session", it.session()).put("expected", it.expected());
@@ -378,8 +392,9 @@ public final class SyncRecordCodec {
     } else if (record instanceof Withdraw it) {
       begin(out, "withdraw", it.op(), it.generation(), it.nonce());
       out.put("claim", it.claim()).put("agent", it.agent());
-      if (it.isAfterRestart()) {
-        out.begin("because").put("kind", "restart").end();
+      if (it.because().orElse(null) instanceof WithdrawalReason.Death death) {
+        String kind = death == WithdrawalReason.Death.WHILE_WAITING ? "died" : "restart";
+        out.begin("because").put("kind", kind).end();
       } else if (it.because().orElse(null) instanceof WithdrawalReason.Failure failure) {
         CauseCodec.write(out.begin("because").put("kind", "failure"), Optional.of(failure.cause()))
             .end();

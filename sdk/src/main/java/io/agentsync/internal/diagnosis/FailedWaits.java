@@ -17,7 +17,6 @@ import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.diagnosis.rules.LatecomerRules;
 import io.agentsync.internal.diagnosis.rules.UnknownAgentRules;
 import io.agentsync.internal.diagnosis.text.CauseText;
-import io.agentsync.internal.diagnosis.text.OldArrivals;
 import io.agentsync.internal.diagnosis.text.OtherAgentsText;
 import io.agentsync.internal.diagnosis.text.Remedies;
 import io.agentsync.internal.diagnosis.text.TeamChange;
@@ -306,7 +305,6 @@ public final class FailedWaits {
       SyncResult result,
       SyncPoint state,
       Scope scope,
-      Optional<OldArrivals> dead,
       Predicate<String> isExecutedTogether,
       Instant now) {
     long number = result.generation();
@@ -323,12 +321,6 @@ public final class FailedWaits {
     Optional<Generation> open = state.generation(number).filter(Generation::open);
     Set<String> missing = open.map(Generation::missing).orElse(Set.of());
     RootCause refused = RootCause.of(refusal, Set.of(call.agent())).togetherIf(isExecutedTogether);
-    if (dead.isPresent() && open.isPresent()) {
-      Explanation own = ofCall(refused.guessing(dead.get().guess()), result, scope, now);
-      Advice advice =
-          dead.get().repair(state.boundSpec().isPresent()).after(TeamChange.agreeOn(refusal));
-      return Explanation.of(own.cause(), own.words(), scope, List.of(advice), own.key());
-    }
     if (!call.membership().team().isEmpty() && TeamChange.isNewcomer(call.agent(), list, team)) {
       Explanation own = ofCall(refused.with(AfterRestart.REJOINS), result, scope, now);
       Text ways = TeamChange.waysToAdd(Text.agent(call.agent()));

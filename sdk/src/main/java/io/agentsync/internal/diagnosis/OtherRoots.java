@@ -52,7 +52,10 @@ record OtherRoots(Map<String, Facts> points) {
           others.removeAll(places.keySet());
           String first = syncIds.iterator().next();
           RootCause cause =
-              RootCause.of(new DiedWaiting(NameList.of(syncIds)), Set.of(agent))
+              RootCause.of(
+                      new DiedWaiting(
+                          NameList.of(syncIds), syncIds.stream().allMatch(it -> lasts(agent, it))),
+                      Set.of(agent))
                   .togetherIf(Objects.requireNonNull(points.get(first))::isExecutedTogether);
           deaths.add(
               new Root(
@@ -127,6 +130,12 @@ record OtherRoots(Map<String, Facts> points) {
         RootCauses.where(cause.agents(), waiting, Set.of(id), id),
         cause.togetherIf(point::isExecutedTogether),
         severity);
+  }
+
+  /** An arrival without a session has no process of its own to die with (SP-17). */
+  private boolean lasts(String agent, String syncId) {
+    Facts point = Objects.requireNonNull(points.get(syncId));
+    return isGather(syncId) || point.isPhase() || !point.died().contains(agent);
   }
 
   private boolean isGather(String syncId) {

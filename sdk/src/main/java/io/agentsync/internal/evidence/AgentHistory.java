@@ -66,7 +66,6 @@ final class AgentHistory {
         Optional.empty(),
         Optional.empty(),
         Optional.of(new AgentStop(List.of(), false)),
-        false,
         false);
   }
 

@@ -148,7 +148,6 @@ final class CauseSearch {
     agents = read;
     related.readUnlessFitting(CauseRequest.waitsOfMissingAgents(due, read));
     related.readRecent(awaited.keySet().stream().map(JournalName::space).distinct().toList());
-    read.prefetchSessions(sessionsToProbe(due));
     List<UnconfirmedAnswer> unconfirmed = new ArrayList<>();
     due.stream()
         .collect(Collectors.groupingBy(each -> each.about().point().space()))
@@ -178,14 +177,6 @@ final class CauseSearch {
     return likely;
   }
 
-  private List<String> sessionsToProbe(List<CauseRequest> due) {
-    return due.stream()
-        .filter(each -> !each.warmUp())
-        .flatMap(each -> related.subject(each.about().point()).stream())
-        .flatMap(DeadArrivals::sessionsToProbe)
-        .toList();
-  }
-
   /** The worker confirms these answers, by checking that its wait is still the same (SP-22). */
   private Map<JournalName, Answer> earlyAnswers(List<CauseRequest> due, Registries agents) {
     Map<JournalName, Answer> found = new HashMap<>();
@@ -205,7 +196,6 @@ final class CauseSearch {
                 Wait.of(wait.point(), open),
                 now,
                 now.wall(),
-                List.of(),
                 List.of(),
                 causes.ofFailure(point.name().id()),
                 WorkerEvidence.ofWorkers(point, causes),
@@ -241,9 +231,6 @@ final class CauseSearch {
       Generation newest = point == null ? null : point.newest().orElse(null);
       if (point != null && newest != null && newest.nonce().equals(request.about().nonce())) {
         Answer answer = answer(point, request.end(), diagnoser, now);
-        if (!request.warmUp()) {
-          answer = answer.withDeaths(DeadArrivals.at(point, diagnoser));
-        }
         unconfirmed.add(new UnconfirmedAnswer(request, newest, waits, answer));
       }
     }
@@ -267,7 +254,6 @@ final class CauseSearch {
             ? after.knowing(found.about().point().id(), tentative.generation())
             : after;
     List<Explanation> news = tentative.confirmed(found.explanations(), later);
-    List<Explanation> deaths = tentative.confirmed(found.deaths(), after);
     boolean confirmed = news.size() == found.explanations().size();
     boolean inHindsight = !tentative.generation().open() || isPast(request.end(), found.at());
     // The cause with which a generation has ended needs no proof.
@@ -276,11 +262,10 @@ final class CauseSearch {
             || (confirmed && current && request.end().isPresent());
     Answer answer =
         found
-            .withDeaths(deaths)
             .with(news, cause -> certain || (confirmed && !inHindsight && isSelfContained(cause)))
             .givingUpIf(
                 it -> confirmed && (seesAll || !UnconfirmedAnswer.isNeverSeen(it.cause().kind())));
-    if (confirmed && deaths.size() == found.deaths().size() && request.end().isEmpty()) {
+    if (confirmed && request.end().isEmpty()) {
       answers.put(answer.about(), answer);
     }
     request.answer().complete(answer);
@@ -303,7 +288,6 @@ final class CauseSearch {
           wait,
           now,
           Instant.MAX,
-          List.of(),
           List.of(),
           diagnoser.failure(point.name(), generation, point.past()).map(Failure::root),
           Map.of(),
@@ -339,7 +323,6 @@ final class CauseSearch {
         now,
         validUntil,
         news,
-        List.of(),
         ofFailure,
         WorkerEvidence.ofWorkers(point, causes),
         end.isEmpty() ? causes.ofGivingUp(point.name().id()) : Optional.empty());

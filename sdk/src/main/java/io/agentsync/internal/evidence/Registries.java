@@ -218,11 +218,6 @@ public final class Registries {
             });
   }
 
-  /** Announces the sessions that are likely to be asked about. */
-  void prefetchSessions(Collection<String> sessions) {
-    statuses.prefetch(sessions);
-  }
-
   /** Returns the activities of agents that have been read, without reading the agents again. */
   public Activities activities(List<ScopedName> agents) {
     store.prefetch(activityJournalsOf(agents));

@@ -192,12 +192,13 @@ public record Subject(
                             Map.of(),
                             /* everPassed= */ false)));
       }
-      if (generation instanceof Barrier barrier) {
-        barrier.supersededArrivals().forEach(it -> see.accept(it.agent(), it.at()));
+      for (String agent : generation.missing()) {
+        generation
+            .deathOf(agent)
+            .map(Arrive::at)
+            .or(() -> generation.left(agent))
+            .ifPresent(at -> see.accept(agent, at));
       }
-      generation
-          .missing()
-          .forEach(agent -> generation.left(agent).ifPresent(at -> see.accept(agent, at)));
       for (Arrive claim : generation.claims()) {
         see.accept(claim.agent(), claim.at());
       }

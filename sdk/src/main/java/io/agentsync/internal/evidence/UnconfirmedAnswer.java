@@ -23,7 +23,7 @@ record UnconfirmedAnswer(
   }
 
   boolean hasNews() {
-    return request.end().isEmpty() && answer.toReport().anyMatch(request::isNew);
+    return request.end().isEmpty() && answer.explanations().stream().anyMatch(request::isNew);
   }
 
   boolean claimsNeverSeen() {
@@ -46,7 +46,10 @@ record UnconfirmedAnswer(
 
   /** Returns the causes that a second read has to confirm (SP-22). */
   List<Cause> toConfirm() {
-    return answer.toReport().filter(request::isToConfirm).map(Explanation::cause).toList();
+    return answer.explanations().stream()
+        .filter(request::isToConfirm)
+        .map(Explanation::cause)
+        .toList();
   }
 
   /** Returns the causes that a second read confirms, or that need no confirmation. */

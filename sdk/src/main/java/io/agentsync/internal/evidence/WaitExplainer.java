@@ -29,7 +29,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,7 +86,6 @@ public final class WaitExplainer {
    *
    * @param validUntil when time alone may change the causes
    * @param explanations what to report to its agents
-   * @param deaths the warnings about {@link DeadArrivals}, which are never the cause of an end
    * @param ofFailure what to store if it fails; empty if that is not certain
    * @param ofWorkers in a gather, what to store about each missing worker
    * @param ofGivingUp what to store if a caller gives up; empty if that is not certain
@@ -97,7 +95,6 @@ public final class WaitExplainer {
       Moment at,
       Instant validUntil,
       List<Explanation> explanations,
-      List<Explanation> deaths,
       Optional<RootCause> ofFailure,
       Map<String, RootCause> ofWorkers,
       Optional<KnownCause> ofGivingUp) {
@@ -108,16 +105,7 @@ public final class WaitExplainer {
 
     /** Returns what the next request needs to recognize these causes. */
     public Set<String> keys() {
-      return toReport().map(Explanation::key).collect(Collectors.toSet());
-    }
-
-    Stream<Explanation> toReport() {
-      return Stream.concat(explanations.stream(), deaths.stream());
-    }
-
-    Answer withDeaths(List<Explanation> others) {
-      return new Answer(
-          about, at, validUntil, explanations, others, ofFailure, ofWorkers, ofGivingUp);
+      return explanations.stream().map(Explanation::key).collect(Collectors.toSet());
     }
 
     /** Returns an answer with other news, and with only those causes to store that are certain. */
@@ -125,20 +113,13 @@ public final class WaitExplainer {
       Map<String, RootCause> workers = new TreeMap<>(ofWorkers);
       workers.values().removeIf(certain.negate());
       return new Answer(
-          about, at, validUntil, otherNews, deaths, ofFailure.filter(certain), workers, ofGivingUp);
+          about, at, validUntil, otherNews, ofFailure.filter(certain), workers, ofGivingUp);
     }
 
     /** Returns an answer that has a cause for giving up only if that is certain. */
     Answer givingUpIf(Predicate<KnownCause> certain) {
       return new Answer(
-          about,
-          at,
-          validUntil,
-          explanations,
-          deaths,
-          ofFailure,
-          ofWorkers,
-          ofGivingUp.filter(certain));
+          about, at, validUntil, explanations, ofFailure, ofWorkers, ofGivingUp.filter(certain));
     }
   }
 

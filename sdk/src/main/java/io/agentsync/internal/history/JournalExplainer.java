@@ -27,6 +27,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.internal.syncpoint.SyncRecord.Removed;
+import io.agentsync.internal.syncpoint.SyncRecord.Replay;
 import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
 import io.agentsync.model.Moment;
@@ -157,6 +158,8 @@ public final class JournalExplainer {
         firstArrivals.putIfAbsent(it.generation(), it.at());
       }
       add("arrive", it.generation(), it.agent(), it.at(), arrival);
+    } else if (record instanceof Replay it) {
+      add("arrive", it.generation(), it.agent(), it.at(), records.replay(it));
     } else if (record instanceof Withdraw it) {
       add("withdraw", it.generation(), it.agent(), it.at(), records.withdraw(it));
     } else if (record instanceof GuestNote it) {
@@ -256,8 +259,8 @@ public final class JournalExplainer {
     }
     Set<String> came = new TreeSet<>(generation.arrived());
     Set<String> missing = new TreeSet<>(generation.missing());
-    if (generation instanceof Barrier barrier && barrier.isSuperseded()) {
-      barrier.supersededArrivals().forEach(it -> came.add(it.agent()));
+    if (generation instanceof Barrier barrier && barrier.hasDiedOut()) {
+      barrier.deadArrivals().forEach(it -> came.add(it.agent()));
       missing.removeAll(came);
     }
     Text arrived = Text.of(listOr("no agent", came), " arrived");

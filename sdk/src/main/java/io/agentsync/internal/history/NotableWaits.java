@@ -22,7 +22,7 @@ public final class NotableWaits {
   /** Returns whether a generation has failed. Giving up is no failure, and neither is a restart. */
   public static boolean hasFailed(Generation generation) {
     return generation.state() == SyncState.ERROR
-        && !generation.isSuperseded()
+        && !generation.hasDiedOut()
         && !(generation instanceof Barrier barrier && barrier.isGivenUp());
   }
 

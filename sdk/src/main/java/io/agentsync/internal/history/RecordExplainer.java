@@ -29,6 +29,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.internal.syncpoint.SyncRecord.Removed;
+import io.agentsync.internal.syncpoint.SyncRecord.Replay;
 import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
 import io.agentsync.internal.syncpoint.WithdrawalReason;
@@ -198,8 +199,8 @@ record RecordExplainer(SyncPoint point, Scope scope) {
           ? effect("stopped waiting; the gather stays open")
           : ignored("this lead was not waiting");
     }
-    if (arrived && record.isAfterRestart()) {
-      return effect("withdrawn, because its process had died and the team was restarted");
+    if (arrived && record.isOfDead()) {
+      return effect("withdrawn, because its process had died while it was waiting");
     }
     if (arrived && record.because().orElse(null) instanceof WithdrawalReason.Failure failure) {
       CauseText cause =
@@ -273,6 +274,11 @@ record RecordExplainer(SyncPoint point, Scope scope) {
         generation(record.generation(), record.nonce()),
         Text.of("aborted the ", point.kind().generation(), why(record.reason())),
         "one of the arrivals that it refers to had been withdrawn");
+  }
+
+  Explanation replay(Replay record) {
+    point.accept(record);
+    return effect("came back after a restart, to replay generation " + record.generation());
   }
 
   Explanation guestNote(GuestNote record) {

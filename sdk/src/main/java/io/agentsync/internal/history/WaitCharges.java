@@ -211,9 +211,9 @@ public final class WaitCharges {
               at(arrived),
               until,
               false,
-              !left.superseded(),
+              !left.died(),
               false,
-              left.superseded()));
+              left.died()));
     }
     boolean retries = isRetried(attempt);
     boolean isAborted = attempt.end().map(End::outcome).equals(Optional.of(SyncOutcome.ABORTED));

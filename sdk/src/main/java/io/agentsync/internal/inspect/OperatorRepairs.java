@@ -2,16 +2,20 @@ package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.follow.JournalReader.Reading;
+import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.watch.EarlierBoots;
 import io.agentsync.internal.session.watch.Overtime;
+import io.agentsync.internal.syncpoint.DeadWaiters;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.PhaseAttempt;
 import io.agentsync.internal.syncpoint.RepairOperation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
 import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.internal.view.CombinedStore;
@@ -96,6 +100,7 @@ public record OperatorRepairs(
     // The reader has already added what is left of earlier journals.
     point.oldOutcomes().recall(List.of(), SyncRecord.Head.FIRST);
     Optional<SyncStatus> found = SyncStatuses.status(repair.syncId(), point, now);
+    point.open().ifPresent(open -> withdrawDead(store, name, point, open, repair, now));
     point
         .open()
         .flatMap(open -> endBefore(store, name, open, repair, now))
@@ -110,6 +115,26 @@ public record OperatorRepairs(
     }
     throw new IllegalStateException(
         "a repair may append only one record, but the next step is " + step);
+  }
+
+  /** Withdraws the dead arrivals if the repair or the deadline would count them (SP-26). */
+  private static void withdrawDead(
+      JournalStore store,
+      JournalName name,
+      SyncPoint point,
+      Generation open,
+      RepairOperation repair,
+      Moment now) {
+    if (repair.countsArrivals()
+        || (!repair.sparesOverdue() && new Overtime(store, name).judge(open, now).isPresent())) {
+      List<Arrive> waiting =
+          DeadWaiters.of(open, PREVIEW).map(DeadWaiters::others).orElse(List.of());
+      SignsOfLifeReader sessions = new SignsOfLifeReader(store);
+      sessions.prefetch(waiting.stream().flatMap(it -> it.session().stream()).toList());
+      waiting.stream()
+          .filter(it -> sessions.ofArrivals().hasEnded(it.session().orElseThrow()))
+          .forEach(it -> point.accept(Withdraw.ofDead(open, it, PREVIEW + "-" + it.op(), now)));
+    }
   }
 
   /** Returns the record that ends a generation before it can be repaired (SP-12, SP-14). */

@@ -370,7 +370,7 @@ public final class StatisticsCollector {
 
     /** The next generation takes the place of one that a restart has ended (SP-26). */
     private boolean counts(Generation generation) {
-      return !generation.isSuperseded() || generation.open();
+      return !generation.hasDiedOut() || generation.open();
     }
 
     private Timed timed(

@@ -56,7 +56,6 @@ public sealed interface AgentRecord {
    * @param slot the cell in which that session notes the agent's heartbeats
    * @param process the process that the agent is, if no session holds it and that is known
    * @param at counts as the first heartbeat
-   * @param waited whether the session has been refused the name before (SP-26)
    */
   record Register(
       String op,
@@ -66,21 +65,8 @@ public sealed interface AgentRecord {
       Optional<Integer> slot,
       Optional<AgentProcess> process,
       Profile profile,
-      Moment at,
-      boolean waited)
+      Moment at)
       implements Dated {
-
-    public Register(
-        String op,
-        long number,
-        Optional<String> replaces,
-        Optional<String> session,
-        Optional<Integer> slot,
-        Optional<AgentProcess> process,
-        Profile profile,
-        Moment at) {
-      this(op, number, replaces, session, slot, process, profile, at, false);
-    }
 
     @Override
     public void applyTo(AgentState agent) {

@@ -42,15 +42,13 @@ public final class AgentState implements JournalState<AgentRecord> {
    * @param failure the exception with which it has ended, if any
    * @param stop present if it has ended because the agent was stopped
    * @param byAnother whether it was ended by another process than the one that had registered it
-   * @param waited whether it is a registration whose session had been refused the name before
    */
   public record Change(
       Moment at,
       Optional<Registration> registration,
       Optional<AgentFailure> failure,
       Optional<AgentStop> stop,
-      boolean byAnother,
-      boolean waited) {}
+      boolean byAnother) {}
 
   private final List<Change> changes = new ArrayList<>();
   private final Map<String, Fate> fates = new HashMap<>();
@@ -79,8 +77,7 @@ public final class AgentState implements JournalState<AgentRecord> {
                 deregistered().flatMap(Deregister::failure),
                 deregistered().flatMap(Deregister::stop),
                 after.isEmpty()
-                    && !OperationWriters.areSame(before.orElseThrow().op(), last().orElse("")),
-                record instanceof Register it && it.waited()));
+                    && !OperationWriters.areSame(before.orElseThrow().op(), last().orElse(""))));
       }
     }
   }

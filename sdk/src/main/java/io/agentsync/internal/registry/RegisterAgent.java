@@ -31,16 +31,8 @@ public record RegisterAgent(
     Optional<Register> written)
     implements AgentOperation<Registration> {
 
-  /**
-   * A session, and its free cell for the heartbeats of the agent.
-   *
-   * @param waited whether the session has been refused the name before
-   */
-  public record Holder(String session, int slot, boolean waited) {
-    public Holder(String session, int slot) {
-      this(session, slot, false);
-    }
-  }
+  /** A session, and its free cell for the heartbeats of the agent. */
+  public record Holder(String session, int slot) {}
 
   /**
    * A registration that may be replaced.
@@ -149,8 +141,7 @@ public record RegisterAgent(
             slot,
             named,
             next,
-            now,
-            holder.filter(Holder::waited).isPresent());
+            now);
     return new Step.Append<>(
         record,
         new RegisterAgent(

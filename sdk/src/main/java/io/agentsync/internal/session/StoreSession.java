@@ -18,7 +18,6 @@ import io.agentsync.internal.session.watch.AgentLives;
 import io.agentsync.internal.session.watch.CauseListeners;
 import io.agentsync.internal.session.watch.DeadlockScanner;
 import io.agentsync.internal.session.watch.Monitors;
-import io.agentsync.internal.session.watch.ProcessStart;
 import io.agentsync.internal.session.watch.SessionJobs;
 import io.agentsync.internal.session.watch.TakenNames;
 import io.agentsync.internal.session.worker.Notifications;
@@ -176,7 +175,7 @@ public final class StoreSession {
     Monitors monitors =
         new Monitors(
             context,
-            new ProcessStart(context, start, agents.held().takeovers(), inquiries),
+            agents.held().takeovers().latestOr(start),
             lives,
             deadlocks,
             inquiries,

@@ -280,6 +280,11 @@ public final class SyncFuture extends CallFuture<SyncResult>
   }
 
   @Override
+  public void failOnceWithdrawn(SyncResult failure) {
+    abandoned = withdrawn -> failure.withWaited(withdrawn.waited());
+  }
+
+  @Override
   public void done(SyncResult result) {
     // A canceled job refuses every call, with the number of a generation that need not exist.
     if (result.outcome().ofGeneration() && !result.canceled()) {

@@ -26,6 +26,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,11 +52,14 @@ public final class Barrier extends Generation {
   private final Map<String, Withdrawal> withdrawals = new HashMap<>();
   private final List<Departure> departures = new ArrayList<>();
   private final Map<String, ArrivalFate> notCounted = new HashMap<>();
-  private final Map<String, Arrive> supersededArrivals = new HashMap<>();
+  private final Map<String, Arrive> deadArrivals = new LinkedHashMap<>();
   private @Nullable Map<String, Object> finalPayloads;
   private Set<String> lostAgents = Set.of();
   private boolean deserted;
-  private boolean superseded;
+
+  /** Why the last withdrawal was made, if that was a death and no agent has arrived since. */
+  private WithdrawalReason.@Nullable Death lastDeath;
+
   private @Nullable FailedCall failedCall;
   private @Nullable GivenUpWaits givenUp;
 
@@ -87,7 +91,7 @@ public final class Barrier extends Generation {
       notCounted.put(record.op(), ArrivalFate.MISMATCHED);
       note(mismatchOf(record, view));
     } else if (claims.add(record)) {
-      superseded = false;
+      lastDeath = null;
       if (failedCall != null && failedCall.isRetriedBy(record.agent())) {
         failedCall = null;
       }
@@ -144,21 +148,32 @@ public final class Barrier extends Generation {
     deadlines.allWithdrawn();
     if (!declared) {
       deserted = true;
-      Optional<String> reason =
-          Optional.of(superseded ? "the team was restarted" : "everyone withdrew");
+      Optional<String> reason = Optional.of(whyEmpty());
       end = new End(SyncOutcome.ABORTED, reason, Optional.empty(), record.op(), record.at());
     }
   }
 
+  private String whyEmpty() {
+    if (lastDeath == null) {
+      return "everyone withdrew";
+    }
+    return lastDeath == WithdrawalReason.Death.WHILE_WAITING
+        ? "the last waiting agent has died"
+        : "the team was restarted";
+  }
+
   private void noteReason(Withdraw record, Arrive withdrawn) {
-    superseded = record.isAfterRestart();
+    lastDeath =
+        record.because().orElse(null) instanceof WithdrawalReason.Death death ? death : null;
     Withdrawal withdrawal =
         new Withdrawal(withdrawn.at(), withdrawn.session(), withdrawn.caller(), record.at());
-    departures.add(new Departure(withdrawn.agent(), withdrawal, superseded));
-    if (superseded) {
-      supersededArrivals.put(withdrawn.op(), withdrawn);
-      failedCall = null;
-      givenUp = null;
+    departures.add(new Departure(withdrawn.agent(), withdrawal, record.isOfDead()));
+    if (record.isOfDead()) {
+      deadArrivals.put(withdrawn.op(), withdrawn);
+      if (claims.empty()) {
+        failedCall = null;
+        givenUp = null;
+      }
       return;
     }
     Withdrawal earlier = withdrawals.put(withdrawn.agent(), withdrawal);
@@ -343,8 +358,8 @@ public final class Barrier extends Generation {
   /** What is kept of an arrival that its caller has taken back. */
   public record Withdrawal(Moment arrived, Optional<String> session, Caller caller, Moment at) {}
 
-  /** A withdrawal by the agent itself or, if it is superseded, by a new start (SP-26). */
-  public record Departure(String agent, Withdrawal withdrawal, boolean superseded) {}
+  /** A withdrawal by the agent itself or, if it has died, by another process (SP-26). */
+  public record Departure(String agent, Withdrawal withdrawal, boolean died) {}
 
   /** Returns all withdrawals, in order. */
   public List<Departure> departures() {
@@ -404,22 +419,13 @@ public final class Barrier extends Generation {
         : Timeout.of(this, passed, cause, op, at);
   }
 
-  /**
-   * Returns the given arrived agents that the wait depends on together: its minimum is met only
-   * with them, or they count toward its quorum. A quorum ends the wait as soon as it is met, so it
-   * never has an arrival to spare.
-   */
-  public Set<String> dependsOn(Set<String> agents) {
-    if (spec.quorum().isPresent()) {
-      Set<String> counted = new HashSet<>(agents);
-      counted.removeIf(it -> claims.latestOf(it).orElseThrow().status() != ArrivalStatus.OK);
-      return counted;
-    }
-    int others = claims.agents().size() - agents.size();
-    return enoughHaveArrived() && others < enoughAtDeadline().orElseThrow() ? agents : Set.of();
+  /** Returns whether one more arrival may be enough. */
+  public boolean isAlmostComplete() {
+    return tally().awaited() - spare() <= 1;
   }
 
-  private boolean enoughHaveArrived() {
+  /** Returns whether it would succeed if its deadline passed now (SP-20). */
+  public boolean enoughHaveArrived() {
     return enoughAtDeadline().filter(least -> claims.agents().size() >= least).isPresent();
   }
 
@@ -483,18 +489,29 @@ public final class Barrier extends Generation {
   }
 
   @Override
-  public boolean isSuperseded() {
-    return superseded && (open() || deserted);
+  public boolean hasDiedOut() {
+    return lastDeath != null && claims.empty() && (open() || deserted);
   }
 
-  /** Returns the arrivals that a new start has withdrawn. */
-  public Collection<Arrive> supersededArrivals() {
-    return Collections.unmodifiableCollection(supersededArrivals.values());
+  /** Returns the arrivals that were withdrawn because their processes had died, oldest first. */
+  public Collection<Arrive> deadArrivals() {
+    return Collections.unmodifiableCollection(deadArrivals.values());
   }
 
-  /** Returns the arrival with an operation ID, if a new start has withdrawn it (SP-26). */
-  public Optional<Arrive> superseded(String op) {
-    return Optional.ofNullable(supersededArrivals.get(op));
+  /** Returns the arrival with an operation ID, if it is one of {@link #deadArrivals}. */
+  public Optional<Arrive> deadArrival(String op) {
+    return Optional.ofNullable(deadArrivals.get(op));
+  }
+
+  @Override
+  public Optional<Arrive> deathOf(String agent) {
+    if (deadArrivals.isEmpty() || reported().agents().contains(agent)) {
+      return Optional.empty();
+    }
+    return deadArrivals.values().stream()
+        .filter(it -> it.agent().equals(agent))
+        .reduce((earlier, later) -> later)
+        .filter(dead -> left(agent).filter(it -> it.wall().isAfter(dead.at().wall())).isEmpty());
   }
 
   /** Returns the agents without which it has succeeded or failed. */

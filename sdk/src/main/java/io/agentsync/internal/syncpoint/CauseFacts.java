@@ -103,6 +103,7 @@ public record CauseFacts(
     MARKS,
     PHASE,
     ORPHANED,
+    MORTAL,
     SESSION,
     FIRST,
     SERIAL,

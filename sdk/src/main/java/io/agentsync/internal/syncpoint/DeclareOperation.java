@@ -29,7 +29,7 @@ public record DeclareOperation(
     Optional<Generation> open = point.open();
     if (open.isPresent()) {
       if (!sameAs(open.get().spec())) {
-        throw conflictWith(open.get().spec(), "");
+        throw new SpecConflictException(syncId, store, words(open.get().spec()), words(spec));
       }
       return new Step.Done<>(SyncStatuses.status(syncId, open.get(), now));
     }
@@ -39,13 +39,13 @@ public record DeclareOperation(
   }
 
   @Override
-  public DeclareOperation restarted() {
-    return new DeclareOperation(syncId, store, spec, timeoutGiven, Optional.empty());
+  public boolean countsArrivals() {
+    return written.isEmpty();
   }
 
-  /** Returns the error for an open generation with another spec, followed by more lines. */
-  public SpecConflictException conflictWith(Spec open, String more) {
-    return new SpecConflictException(syncId, store, words(open) + more, words(spec));
+  @Override
+  public DeclareOperation restarted() {
+    return new DeclareOperation(syncId, store, spec, timeoutGiven, Optional.empty());
   }
 
   private boolean sameAs(Spec open) {

@@ -15,7 +15,7 @@ import java.util.Set;
  * @param arrived the agents that had arrived, sorted
  * @param claims the times of the last arrivals, by session; only if the clock of the session cannot
  *     be compared with {@code endedAt}
- * @param superseded whether a new start of the team has ended it
+ * @param diedOut see {@link Generation#hasDiedOut}
  */
 public record EndedGeneration(
     long number,
@@ -25,7 +25,7 @@ public record EndedGeneration(
     Moment endedAt,
     Set<String> arrived,
     Map<String, Moment> claims,
-    boolean superseded) {
+    boolean diedOut) {
 
   static EndedGeneration of(Generation generation) {
     End end = generation.end().orElseThrow();
@@ -45,7 +45,7 @@ public record EndedGeneration(
         end.at(),
         withdrawn ? Set.of() : generation.arrived(),
         Map.copyOf(elsewhere),
-        generation.isSuperseded());
+        generation.hasDiedOut());
   }
 
   boolean completed() {

@@ -166,11 +166,16 @@ public abstract sealed class Generation permits Barrier, Gather {
   }
 
   /**
-   * Returns whether a new start of the team has withdrawn the arrivals, or has begun to (SP-26).
-   * Such an end is not a failed wait.
+   * Returns whether its last arrival was withdrawn because that process had died (SP-26). Such an
+   * end fails no call, since none was waiting.
    */
-  public boolean isSuperseded() {
+  public boolean hasDiedOut() {
     return false;
+  }
+
+  /** Returns an agent's last arrival, if that was withdrawn because its process had died. */
+  public Optional<Arrive> deathOf(String agent) {
+    return Optional.empty();
   }
 
   /**
@@ -191,6 +196,11 @@ public abstract sealed class Generation permits Barrier, Gather {
     Set<String> agents = new TreeSet<>(missing());
     givenUp().ifPresent(it -> agents.removeAll(it.waited().keySet()));
     return Collections.unmodifiableSet(agents);
+  }
+
+  /** Returns the arrival that speaks for an agent (SP-5). */
+  public Optional<Arrive> arrivalOf(String agent) {
+    return reported().latestOf(agent);
   }
 
   /** Returns the session of an agent's latest arrival. */

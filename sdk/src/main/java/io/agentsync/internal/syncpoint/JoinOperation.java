@@ -37,9 +37,9 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
     return this;
   }
 
-  private static boolean isSuperseded(Arrive arrival, SyncPoint point) {
+  private static boolean isTakenForDead(Arrive arrival, SyncPoint point) {
     return point.generation(arrival.generation()).orElse(null) instanceof Barrier barrier
-        && barrier.superseded(arrival.op()).isPresent();
+        && barrier.deadArrival(arrival.op()).isPresent();
   }
 
   /**
@@ -203,13 +203,19 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
     @Override
     public Step<SyncResult> next(SyncPoint point, Moment now, String freshOp) {
       Generation generation = point.generation(arrival.generation()).orElseThrow();
-      if (isSuperseded(arrival, point)) {
-        // This process was only cut off, and a new start of its team took it for dead (SP-26).
+      if (isTakenForDead(arrival, point)
+          && (generation.open() || ((Barrier) generation).withdrawn())) {
+        // This process was only cut off, so it arrives again (SP-26).
         return new FindGeneration(request).next(point, now, freshOp);
       }
       return generation.open()
           ? new Step.Wait<>(this)
-          : new Step.Done<>(SyncResults.of(request, generation, false, missed));
+          : new Step.Done<>(
+              SyncResults.of(
+                  request,
+                  generation,
+                  generation.completed() && !generation.counts(arrival),
+                  missed));
     }
 
     @Override
@@ -280,8 +286,8 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
     public Step<SyncResult> next(SyncPoint point, Moment now, String freshOp) {
       long number = arrival.generation();
       Optional<Generation> generation = point.generation(number);
-      if (isSuperseded(arrival, point)) {
-        return new Step.Done<>(SyncResults.superseded(request, generation.orElseThrow()));
+      if (isTakenForDead(arrival, point)) {
+        return new Step.Done<>(SyncResults.takenForDead(request, generation.orElseThrow()));
       }
       return switch (point.fate(arrival.op(), number)) {
         case COUNTED -> {

@@ -106,24 +106,31 @@ public record JoinRequest(
         || payload.map(StoredPayload::parse).equals(other.payload().map(StoredPayload::parse));
   }
 
+  /** Returns the same request by a process that has had to open another session. */
+  public JoinRequest in(String present) {
+    return with(Optional.of(present), lookback);
+  }
+
   /** Returns the request to continue with once its agent has chosen a generation. */
   JoinRequest decidedFor(long generation) {
     Lookback decided = lookback.decidedFor(generation);
-    return decided == lookback
-        ? this
-        : new JoinRequest(
-            syncId,
-            store,
-            agent,
-            session,
-            decided,
-            view,
-            timeout,
-            atLeast,
-            status,
-            payload,
-            blocking,
-            membership,
-            caller);
+    return decided == lookback ? this : with(session, decided);
+  }
+
+  private JoinRequest with(Optional<String> otherSession, Lookback otherLookback) {
+    return new JoinRequest(
+        syncId,
+        store,
+        agent,
+        otherSession,
+        otherLookback,
+        view,
+        timeout,
+        atLeast,
+        status,
+        payload,
+        blocking,
+        membership,
+        caller);
   }
 }

@@ -28,6 +28,11 @@ public interface Operation<T> {
     return false;
   }
 
+  /** Returns whether dead arrivals have to be withdrawn before its next step (SP-26). */
+  default boolean countsArrivals() {
+    return false;
+  }
+
   /** Returns whether the journal has to be durable before the caller gets the result (W-2). */
   default boolean needsDurability() {
     return false;

@@ -91,6 +91,12 @@ public record RepairOperation(
   }
 
   @Override
+  public boolean countsArrivals() {
+    return written.isEmpty()
+        && (repair instanceof SyncRepair.Force || repair instanceof SyncRepair.Excuse);
+  }
+
+  @Override
   public RepairOperation restarted() {
     return new RepairOperation(syncId, store, repair, target, actor, Optional.empty(), deadlines);
   }

@@ -26,6 +26,12 @@ public final class Replays {
       // A restarted member of a team is meant to continue with its stored payload (SP-23).
       return !call.membership().isPresent() && losesPayload(call, ended);
     }
+    return repeatsArrival(call, ended, point, now);
+  }
+
+  /** Returns whether such a call does more than collect the outcome of its own arrival. */
+  public static boolean repeatsArrival(
+      JoinRequest call, Generation ended, SyncPoint point, Moment now) {
     boolean recent = ended.end().orElseThrow().due().plus(TIME_TO_COLLECT).isAfter(now.wall());
     return !recent
         || losesPayload(call, ended)

@@ -46,8 +46,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A writer therefore does not know what its record has done until it has read the journal up to
  * that record, which is what {@link #fate} is for. Nor does the record need its writer afterwards:
- * an arrival counts even if its process is killed immediately after the append, until a new start
- * of its team withdraws it (SP-26).
+ * an arrival counts even if its process is killed immediately after the append, until another
+ * process withdraws it ({@link DeadWaiters}).
  *
  * <p>This class is not thread-safe.
  */
@@ -55,6 +55,7 @@ public final class SyncPoint implements JournalState<SyncRecord> {
 
   private final KeptGenerations generations = new KeptGenerations();
   private final OldOutcomes oldOutcomes = new OldOutcomes(this);
+  private final RecordedReplays replays = new RecordedReplays();
 
   /** Arrivals for the next generation that were withdrawn, perhaps before they were appended. */
   private final Set<String> withdrawnInAdvance = new HashSet<>();
@@ -331,10 +332,11 @@ public final class SyncPoint implements JournalState<SyncRecord> {
     return Optional.empty();
   }
 
-  /** A generation that everyone has left because of a failure is a failure itself. */
+  /** A generation that everyone has left because of a failure or a death is a failure itself. */
   private static boolean isDeserted(Generation generation) {
     return generation instanceof Barrier barrier
         && barrier.withdrawn()
+        && !barrier.hasDiedOut()
         && barrier.end().flatMap(End::cause).isEmpty();
   }
 
@@ -363,6 +365,11 @@ public final class SyncPoint implements JournalState<SyncRecord> {
   /** Returns the outcomes that a late call can look up, even in earlier journals. */
   public OldOutcomes oldOutcomes() {
     return oldOutcomes;
+  }
+
+  /** Returns the replays that this journal has recorded. */
+  public RecordedReplays replays() {
+    return replays;
   }
 
   /** Returns the number that the next generation will have. */

@@ -38,6 +38,7 @@ public sealed interface SyncRecord
     permits SyncRecord.Head,
         SyncRecord.Declare,
         SyncRecord.Arrive,
+        SyncRecord.Replay,
         SyncRecord.Mismatch,
         SyncRecord.Withdraw,
         SyncRecord.GuestNote,
@@ -232,6 +233,20 @@ public sealed interface SyncRecord
   }
 
   /**
+   * Says that an agent of a job has been started again, and has come back to a generation that it
+   * had completed (SP-28). It is stored as an {@link Arrive}, which no ended generation counts.
+   */
+  record Replay(
+      String op, long generation, String nonce, String agent, Optional<String> session, Moment at)
+      implements SyncRecord {
+
+    @Override
+    public void applyTo(SyncPoint point) {
+      point.replays().add(this);
+    }
+  }
+
+  /**
    * Shows that an agent was refused because it expected other agents or another quorum.
    *
    * @param expected the agents that it expected, sorted
@@ -294,14 +309,14 @@ public sealed interface SyncRecord
       this(op, generation, nonce, claim, agent, Optional.empty(), at);
     }
 
-    /** Withdraws an arrival that an earlier start of the team has left (SP-26). */
-    public static Withdraw afterRestart(Generation open, Arrive dead, String op, Moment at) {
-      Optional<WithdrawalReason> because = Optional.of(WithdrawalReason.RESTART);
+    /** Withdraws an arrival whose process has died (SP-26). */
+    public static Withdraw ofDead(Generation open, Arrive dead, String op, Moment at) {
+      Optional<WithdrawalReason> because = Optional.of(WithdrawalReason.Death.WHILE_WAITING);
       return new Withdraw(op, open.number(), open.nonce(), dead.op(), dead.agent(), because, at);
     }
 
-    public boolean isAfterRestart() {
-      return because.orElse(null) instanceof WithdrawalReason.Restart;
+    public boolean isOfDead() {
+      return because.orElse(null) instanceof WithdrawalReason.Death;
     }
 
     @Override

@@ -36,10 +36,10 @@ final class SyncResults {
       JoinRequest request, Generation ended, boolean late, List<EndedGeneration> missed) {
     End end = ended.end().orElseThrow();
     Optional<String> reason = end.reason();
-    if (!missed.isEmpty() && !missed.stream().allMatch(EndedGeneration::superseded)) {
+    if (!missed.isEmpty() && !missed.stream().allMatch(EndedGeneration::diedOut)) {
       String mention =
           missed.stream()
-              .filter(it -> !it.superseded())
+              .filter(it -> !it.diedOut())
               .map(SyncResults::mention)
               .collect(Collectors.joining("; "));
       reason = Optional.of(reason.map(said -> said + "; " + mention).orElse(mention));
@@ -66,10 +66,10 @@ final class SyncResults {
     return withdrawn(request, number, generation, request.agent() + " gave up");
   }
 
-  /** Returns the result of a call that was cut off while its team was restarted (SP-26). */
-  static SyncResult superseded(JoinRequest request, Generation generation) {
+  /** Returns the result of a call that has given up after it was taken for dead (SP-26). */
+  static SyncResult takenForDead(JoinRequest request, Generation generation) {
     String reason =
-        "the team was restarted while %s was cut off from the store".formatted(request.agent());
+        "%s was taken for dead while it was cut off from the store".formatted(request.agent());
     return withdrawn(request, generation.number(), Optional.of(generation), reason);
   }
 

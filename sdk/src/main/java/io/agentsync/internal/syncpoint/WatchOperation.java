@@ -17,13 +17,16 @@ import java.util.function.Predicate;
  *
  * @param location the location of the sync point, for messages
  * @param number the watched generation; 0 for the newest one, before the first read
+ * @param follows whether the caller has named no generation, and so skips those that {@linkplain
+ *     Generation#hasDiedOut die out}
  */
-public record WatchOperation(String syncId, String location, long number, boolean givenUpAlready)
+public record WatchOperation(
+    String syncId, String location, long number, boolean follows, boolean givenUpAlready)
     implements WaitingOperation<Optional<SyncResult>> {
 
   /** Waits for the generation of that number; 0 for the newest one. */
   public static WatchOperation of(String syncId, String location, long number) {
-    return new WatchOperation(syncId, location, number, false);
+    return new WatchOperation(syncId, location, number, number == 0, false);
   }
 
   @Override
@@ -34,6 +37,9 @@ public record WatchOperation(String syncId, String location, long number, boolea
     long pinned = number > 0 ? number : newest(point);
     requireKnown(pinned, point);
     Optional<EndedGeneration> ended = point.oldOutcomes().ended(pinned);
+    if (follows && ended.filter(EndedGeneration::diedOut).isPresent()) {
+      return pinnedTo(pinned + 1).next(point, now, freshOp);
+    }
     if (ended.isPresent()) {
       return point
           .oldOutcomes()
@@ -58,7 +64,7 @@ public record WatchOperation(String syncId, String location, long number, boolea
   }
 
   private WatchOperation pinnedTo(long generation) {
-    return new WatchOperation(syncId, location, generation, givenUpAlready);
+    return new WatchOperation(syncId, location, generation, follows, givenUpAlready);
   }
 
   /** Accepts the next generation, too: agents may be about to open it. */
@@ -85,7 +91,7 @@ public record WatchOperation(String syncId, String location, long number, boolea
 
   @Override
   public WatchOperation givenUp() {
-    return new WatchOperation(syncId, location, number, true);
+    return new WatchOperation(syncId, location, number, follows, true);
   }
 
   @Override

@@ -5,12 +5,14 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 
-/** Why an arrival was withdrawn. Only {@link Restart} affects what a call gets. */
+/** Why an arrival was withdrawn. Only a {@link Death} affects what a call gets. */
 public sealed interface WithdrawalReason {
-  WithdrawalReason RESTART = new Restart();
-
-  /** The arrival's process is dead, and its team has been started again (SP-26). */
-  record Restart() implements WithdrawalReason {}
+  /** Another process has found the arrival's process dead (SP-26). */
+  enum Death implements WithdrawalReason {
+    WHILE_WAITING,
+    /** The team had been started again too. Only stored records have this reason. */
+    BEFORE_RESTART
+  }
 
   /** {@code executeAll} has ended the wait after a failure (SP-21). */
   record Failure(CauseFacts cause) implements WithdrawalReason {}

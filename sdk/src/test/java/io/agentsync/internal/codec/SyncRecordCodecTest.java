@@ -61,7 +61,7 @@ class SyncRecordCodecTest {
             new ExpectedSpec(Optional.empty(), Optional.of("n")),
             Optional.of(Duration.ofMillis(7))),
         new Withdraw("o", 1, "n", "c", "a", AT),
-        new Withdraw("o", 1, "n", "c", "a", Optional.of(WithdrawalReason.RESTART), AT),
+        new Withdraw("o", 1, "n", "c", "a", Optional.of(WithdrawalReason.Death.WHILE_WAITING), AT),
         new Timeout("o", 1, "n", "spec:c", Optional.empty(), AT),
         new Force(
             "o", 1, "n", "ops", Optional.of("wéll \u202e"), Optional.empty(), Optional.empty(), AT),

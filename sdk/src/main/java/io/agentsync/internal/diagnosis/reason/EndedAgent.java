@@ -259,8 +259,12 @@ public sealed interface EndedAgent extends Reason {
     }
   }
 
-  /** It has died after arriving, which holds up no other agent. */
-  record DiedWaiting(NameList syncIds) implements EndedAgent {
+  /**
+   * It has died after arriving, and that arrival has not been withdrawn.
+   *
+   * @param lasts whether the arrival outlasts its process, and so holds up no other agent (SP-26)
+   */
+  record DiedWaiting(NameList syncIds, boolean lasts) implements EndedAgent {
     @Override
     public Traits traits() {
       return Traits.of(CauseKind.DIED_WAITING, Repairs.NONE, Trait.EXPLAINS_LOSS);

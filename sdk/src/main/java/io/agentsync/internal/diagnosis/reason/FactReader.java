@@ -90,7 +90,7 @@ record FactReader(CauseFacts facts) {
           has(Fact.EXITS)
               ? new ExitLoop(count(Fact.EXITS), sign(), time(Fact.RESTARTED))
               : new Left(sign(), departure(), number(Fact.GENERATION).orElse(0L));
-      case DIED_WAITING -> new DiedWaiting(names(Fact.POINT));
+      case DIED_WAITING -> new DiedWaiting(names(Fact.POINT), !has(Fact.MORTAL));
       case BUSY ->
           has(Fact.QUEUED)
               ? new AwaitingThread(has(Fact.COUNT) ? count(Fact.COUNT) : 0)

@@ -83,7 +83,7 @@ public final class AbsentAgents {
           UnknownAgentRules::nameInUse,
           RunningAgentRules::stuck,
           RunningAgentRules::silent,
-          EndedAgentRules::diedElsewhere,
+          EndedAgentRules::diedWaiting,
           GatherRules::notStartedAgain,
           EndedAgentRules::left,
           EarlierWaitRules::withdrew,

@@ -67,7 +67,7 @@ final class EarlierWaitRules {
     return agent
         .lastSeen()
         .filter(seen -> seen.syncId().equals(agent.here().syncId()) && seen.openAt(agent.horizon()))
-        .filter(seen -> !seen.isSupersededFor(agent.id()))
+        .filter(seen -> !seen.isDeathOf(agent.id()))
         .filter(seen -> seen.isWithdrawalOf(agent.id()))
         .map(seen -> endOfItsWait(agent, seen.syncId(), seen.generation().orElseThrow()));
   }

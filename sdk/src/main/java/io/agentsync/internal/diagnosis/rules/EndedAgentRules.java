@@ -142,7 +142,10 @@ final class EndedAgentRules {
     Optional<String> session = registry.registration(agent.id()).flatMap(Registration::session);
     return new Died(
         registry.printed(agent.id(), Instant.MAX).errorLine(),
-        agent.sign(info).withStall(LastStall.ofDeath(agent)),
+        agent
+            .sign(info)
+            .withStall(LastStall.ofDeath(agent))
+            .withPoint(withdrawnAsDead(agent).map(LastSeen::syncId)),
         Optional.empty(),
         ErrorClue.NONE,
         session.filter(it -> registry.processOf(it).hasEndedItsSession()).isPresent());
@@ -155,9 +158,18 @@ final class EndedAgentRules {
         : Optional.empty();
   }
 
-  /** Applies if an unregistered agent was killed while it was waiting at another sync point. */
-  static Optional<Absence> diedElsewhere(MissingAgent agent) {
+  /** Returns the agent's last arrival, if another process has withdrawn it as dead (SP-26). */
+  private static Optional<LastSeen> withdrawnAsDead(MissingAgent agent) {
+    return agent
+        .lastSeen()
+        .filter(seen -> seen.isDeathOf(agent.id()))
+        .filter(seen -> agent.present().mayHaveDiedInThisStart(seen));
+  }
+
+  /** Applies if an unregistered agent was killed while it was waiting, here or elsewhere. */
+  static Optional<Absence> diedWaiting(MissingAgent agent) {
     return placeOfDeath(agent)
+        .or(() -> withdrawnAsDead(agent))
         .filter(seen -> agent.registered().isEmpty())
         .map(seen -> agent.error(Died.silently(seen.sign())));
   }

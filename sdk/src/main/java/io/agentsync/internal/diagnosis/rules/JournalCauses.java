@@ -1,6 +1,7 @@
 package io.agentsync.internal.diagnosis.rules;
 
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
 import io.agentsync.internal.diagnosis.reason.ErrorClue;
@@ -35,6 +36,7 @@ import io.agentsync.model.report.SameReason;
 import io.agentsync.model.text.RateLimits;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -44,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** Finds the cause of a wait's end in its own journal: stored there, or derived from it (SP-21). */
@@ -72,9 +75,21 @@ public final class JournalCauses {
       return of(GatherSnapshot.of(syncId, Optional.empty(), gather, end.at()));
     }
     Barrier barrier = (Barrier) generation;
+    if (barrier.hasDiedOut()) {
+      return Optional.of(ofDeaths(syncId, barrier));
+    }
     return barrier.withdrawn()
         ? ofFailedCall(syncId, barrier)
         : stored(barrier).or(() -> ofBarrier(barrier, end));
+  }
+
+  private static RootCause ofDeaths(String syncId, Barrier barrier) {
+    Set<String> dead = new TreeSet<>();
+    barrier.deadArrivals().forEach(it -> dead.add(it.agent()));
+    dead.removeIf(it -> barrier.deathOf(it).isEmpty());
+    Optional<Instant> last =
+        barrier.deadArrivals().stream().map(it -> it.at().wall()).max(Instant::compareTo);
+    return RootCause.of(Died.silently(LastSign.seen(last, Optional.of(syncId))), dead);
   }
 
   /** Returns why {@code executeAll} has withdrawn agents, with the wait that they were in. */

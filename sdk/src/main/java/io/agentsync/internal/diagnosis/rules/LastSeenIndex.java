@@ -286,7 +286,7 @@ public final class LastSeenIndex {
     public Optional<Moment> arrivalOf(String agent) {
       if (workerOf.isPresent()) {
         return workerOf.get().results().hasResultOf(agent) ? Optional.of(moment) : Optional.empty();
-      } else if (!isWithdrawalOf(agent) || isSupersededFor(agent)) {
+      } else if (!isWithdrawalOf(agent) || isDeathOf(agent)) {
         return Optional.of(moment);
       }
       return generation.orElseThrow() instanceof Barrier barrier
@@ -337,9 +337,9 @@ public final class LastSeenIndex {
       return generation.filter(it -> !it.waiting().contains(agent)).isPresent();
     }
 
-    /** Returns whether a new start has withdrawn it, so the agent has not given up (SP-26). */
-    boolean isSupersededFor(String agent) {
-      return generation.filter(it -> it instanceof Barrier && !it.hasSeen(agent)).isPresent();
+    /** Returns whether it was withdrawn because the agent had died, and not given up (SP-26). */
+    boolean isDeathOf(String agent) {
+      return generation.flatMap(it -> it.deathOf(agent)).isPresent();
     }
 
     boolean isWaitOf(String agent, Instant horizon) {

@@ -179,7 +179,7 @@ record MissingAgent(
   /** Returns the agent's last wait, if that has failed and still says where the agent is. */
   Optional<LastSeen> lastFailure() {
     return lastWait()
-        .filter(seen -> !seen.isSupersededFor(id))
+        .filter(seen -> !seen.isDeathOf(id))
         .filter(seen -> seen.hasFailedBy(horizon))
         .filter(seen -> present().includes(seen.generation().orElseThrow()));
   }

@@ -156,6 +156,12 @@ public final class Present {
     return !seen.at().isAfter(agent.horizon()) && !hasStartedSince(seen.at());
   }
 
+  /** A death has no time, but the process of an arrival would not have outlasted its timeout. */
+  boolean mayHaveDiedInThisStart(LastSeen arrival) {
+    Duration timeout = arrival.generation().orElseThrow().spec().timeout();
+    return isRecent(arrival.moment().wallAfter(timeout), agent.waitBegan());
+  }
+
   /** Returns whether the agent has passed a barrier in its last start. */
   boolean includes(Pass pass) {
     return wasRunningAt(pass.at())

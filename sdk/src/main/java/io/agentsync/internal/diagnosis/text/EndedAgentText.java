@@ -267,6 +267,14 @@ public record EndedAgentText(CauseText text) {
           "its process is no longer running, but no result is lost, and workers can still deliver",
           Text.format("Restart %s to collect the results", text.agents()));
     }
+    if (!reason.lasts()) {
+      return new Wording(
+          text.headline(Text.of("died while waiting", where)),
+          text.agree(
+              "its process is no longer running, so its arrival will not count",
+              "their processes are no longer running, so their arrivals will not count"),
+          Text.of("Restart ", toRestart()));
+    }
     return new Wording(
         text.headline(Text.of("died after arriving", where)),
         text.agree(

@@ -76,8 +76,7 @@ record GuessText(CauseText text, Wording facts) {
             "; the arrival of %s still %s although its process %s died, and may be from an earlier start",
             dead, text.over() ? "counted" : "counts", text.over() ? "had" : "has");
     String step =
-        OldArrivals.IF_RESTARTED
-            + "that wait belonged to the earlier start, so start all agents again. Otherwise";
+        "If you restarted the whole team, that wait belonged to the earlier start, so start all agents again. Otherwise";
     // The reason's own advice may rest on the guess that this one has replaced.
     return facts.advice().text().isEmpty() || text.cause().reason().traits().guess().isPresent()
         ? hinted.with(

@@ -107,8 +107,7 @@ public final class HeldAgents {
     int slot = slots.take();
     boolean used = false;
     try {
-      Optional<Holder> holder =
-          Optional.of(new Holder(session.id(), slot, takeovers.isWaitingFor(agent)));
+      Optional<Holder> holder = Optional.of(new Holder(session.id(), slot));
       Registration made = transactions.register(agent, holder, process, profile);
       used = made.slot().filter(taken -> taken == slot).isPresent();
       if (used) {
@@ -118,9 +117,6 @@ public final class HeldAgents {
       takeovers.registered(agent, made);
       beginHolding(agent, made);
       return inPresentSession(agent, made);
-    } catch (AgentConflictException e) {
-      takeovers.refused(agent);
-      throw e;
     } finally {
       if (!used) {
         slots.free(slot);

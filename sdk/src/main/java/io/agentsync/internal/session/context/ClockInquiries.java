@@ -94,11 +94,9 @@ public final class ClockInquiries {
     return inquiry.jump();
   }
 
-  /** Begins to ask some sessions for any answer, for a limited time. */
-  public LifeInquiry askForLife(Set<String> sessions, Duration limit) {
-    LifeInquiry inquiry = new LifeInquiry(context, peers, time.thread, sessions, limit);
-    time.thread.execute(inquiry::round);
-    return inquiry;
+  /** Asks sessions for a note, which shows that their processes are running (SP-26). */
+  public void askForNote(Set<String> sessions) {
+    peers.notifySessions(sessions, QUESTION);
   }
 
   private void planRound(Duration delay) {

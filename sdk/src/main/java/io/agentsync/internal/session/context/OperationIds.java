@@ -21,6 +21,11 @@ public final class OperationIds {
     return prefix + Long.toString(count.incrementAndGet(), 36);
   }
 
+  /** Returns an ID that shows its writer like all others, but that no record has. */
+  public String any() {
+    return prefix + "0";
+  }
+
   /** Returns whether a record of this session has the ID. */
   public boolean isOwn(String id) {
     return id.startsWith(prefix);

@@ -66,6 +66,12 @@ public final class AgentLives {
     own = held;
   }
 
+  /** Returns when this session has registered an agent; null if it does not hold the agent. */
+  @Nullable Moment heldSince(JournalName agent) {
+    Optional<Registration> held = own.apply(agent);
+    return held.isPresent() ? held.get().since() : null;
+  }
+
   private boolean isOwnInJob(JournalName agent) {
     return agent.space().inJob() && own.apply(agent).isPresent();
   }

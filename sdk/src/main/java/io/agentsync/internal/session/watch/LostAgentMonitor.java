@@ -383,6 +383,7 @@ final class LostAgentMonitor {
         gone.put(agent, failure.get().in(life));
       } else if (((life.livedAfter() && !endedOtherWork(life))
               || start.isPresent()
+              || (life.state() == AgentLife.State.DEAD && open.deathOf(agent).isPresent())
               || (failFast && life.state() == AgentLife.State.DEAD))
           && goneFor(life, open.left(agent), asOf).compareTo(grace) >= 0) {
         Moment since = life.goneSince().orElse(now);

@@ -4,8 +4,10 @@ import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.session.context.ClockInquiries;
 import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.journal.JournalName;
+import io.agentsync.model.Moment;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the monitors of each sync point, from the readers that all waits of a session share. */
@@ -18,11 +20,11 @@ public final class Monitors {
   private final WaitExplainer explainer;
   private final CauseListeners listeners;
   private final IntSupplier pointsInUse;
-  private final ProcessStart start;
+  private final Supplier<Moment> start;
 
   public Monitors(
       SessionContext context,
-      ProcessStart start,
+      Supplier<Moment> start,
       AgentLives lives,
       DeadlockScanner deadlocks,
       @Nullable ClockInquiries inquiries,
@@ -39,15 +41,14 @@ public final class Monitors {
     this.pointsInUse = pointsInUse;
   }
 
-  public RestartMonitor restartsAt(JournalName point) {
-    return new RestartMonitor(context, point, start);
+  public WaiterProbe probeAt(JournalName point) {
+    return new WaiterProbe(context, point, lives, start, inquiries);
   }
 
-  public WaitCauses causesAt(JournalName point, RestartMonitor restarts, LongSupplier spareNanos) {
+  public WaitCauses causesAt(JournalName point, LongSupplier spareNanos) {
     return new WaitCauses(
         context,
         point,
-        restarts,
         explainer,
         listeners,
         pointsInUse,

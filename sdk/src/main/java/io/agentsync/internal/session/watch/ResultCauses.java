@@ -8,7 +8,6 @@ import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Unexamined;
 import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
-import io.agentsync.internal.diagnosis.text.OldArrivals;
 import io.agentsync.internal.evidence.SharedNews;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.session.context.SessionContext;
@@ -60,7 +59,7 @@ public final class ResultCauses {
   private final SessionContext context;
   private final JournalName point;
   private final WaitCauses causes;
-  private final ArrivalWarnings warnings;
+  private final ReplayWarnings warnings;
   private final LastLook lastLook;
   private final CauseListeners listeners;
   private final Predicate<String> executesTogether;
@@ -87,9 +86,6 @@ public final class ResultCauses {
    */
   public SyncResult explain(
       SyncResult result, @Nullable JoinRequest call, SyncPoint state, Moment now) {
-    if (call != null && result.outcome().ofGeneration()) {
-      warnings.warnOfOldArrivals(call, state, result.generation());
-    }
     Generation generation = state.generation(result.generation()).orElse(null);
     if (generation != null && !generation.open()) {
       lastLook.ended(generation);
@@ -99,10 +95,7 @@ public final class ResultCauses {
           ? withdrawn(result, call, left, now)
           : result;
     }
-    if (result.outcome() == SyncOutcome.COMPLETED
-        && !result.late()
-        && generation != null
-        && !generation.hasRepeatedArrivals()) {
+    if (result.outcome() == SyncOutcome.COMPLETED && !result.late()) {
       return result;
     }
     Explained explained = causeOf(result, call, state, now).orElse(null);
@@ -198,9 +191,8 @@ public final class ResultCauses {
     Function<RootCause, Explained> ofCall =
         facts -> new Explained(FailedWaits.ofCall(facts, result, scope, now.wall()), false);
     if (call != null && result.outcome() == SyncOutcome.MISMATCH) {
-      Optional<OldArrivals> dead = warnings.deadArrivalsMetBy(call, state, result.generation());
       Explanation refusal =
-          FailedWaits.ofRefusal(call, result, state, scope, dead, executesTogether, now.wall());
+          FailedWaits.ofRefusal(call, result, state, scope, executesTogether, now.wall());
       return Optional.of(new Explained(refusal.to(causes.audience()), false));
     }
     Generation ended = state.oldOutcomes().whole(result.generation()).orElse(null);
@@ -226,9 +218,6 @@ public final class ResultCauses {
               .ofEnd(ended, end.due(), any -> true)
               .or(() -> Optional.of(FailedWaits.ofTimeout(point.id(), scope, state, ended)));
     }
-    if (end.outcome() == SyncOutcome.TIMED_OUT) {
-      cause = warnings.withDeadArrivals(cause, ended);
-    }
     Optional<Duration> pause =
         call != null && end.outcome() == SyncOutcome.TIMED_OUT
             ? causes.pauseAt(end.due())
@@ -241,11 +230,6 @@ public final class ResultCauses {
                     Failure.of(point.id(), scope, ended, facts)
                         .explanation(pause)
                         .to(causes.audience()),
-                    facts.reason() instanceof Unexamined))
-        .or(
-            () ->
-                call == null || result.late()
-                    ? Optional.empty()
-                    : AgentCopies.in(ended, context.store()).map(ofCall));
+                    facts.reason() instanceof Unexamined));
   }
 }

@@ -16,6 +16,7 @@ import io.agentsync.internal.thread.Threads;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.model.Cause;
 import io.agentsync.model.Moment;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
@@ -87,7 +88,7 @@ public final class WaitCauses {
   private final SessionContext context;
   private final JournalName point;
   private final JournalStore store;
-  private final ArrivalWarnings warnings;
+  private final ReplayWarnings warnings;
   private final LastLook lastLook;
   private final WaitExplainer explainer;
   private final CauseListeners listeners;
@@ -106,12 +107,10 @@ public final class WaitCauses {
   private final GatherPace pace = new GatherPace();
   private volatile @Nullable Answer newest;
   private volatile ShownNames names = ShownNames.STORED;
-  private volatile boolean waiting;
 
   WaitCauses(
       SessionContext context,
       JournalName point,
-      RestartMonitor restarts,
       WaitExplainer explainer,
       CauseListeners listeners,
       IntSupplier pointsInUse,
@@ -127,10 +126,10 @@ public final class WaitCauses {
 
     this.spareNanos = spareNanos;
     this.lastLook = new LastLook(this.point);
-    this.warnings = new ArrivalWarnings(this.point, restarts, listeners, this::audience);
+    this.warnings = new ReplayWarnings(this.point, listeners);
   }
 
-  public ArrivalWarnings warnings() {
+  public ReplayWarnings warnings() {
     return warnings;
   }
 
@@ -138,9 +137,16 @@ public final class WaitCauses {
     return lastLook;
   }
 
-  /** Notes whether a call of this process is waiting here, at the end of a worker's turn. */
-  public void noteWaiting(boolean any) {
-    waiting = any;
+  /** Reports why a call has not been able to arrive, or to replay. */
+  public void tellHeld(Explanation why) {
+    Explanation found = why.to(audience());
+    log(found, false);
+    listeners.at(point).forEach(each -> each.tell(found));
+  }
+
+  /** Returns the cause with which such a call fails. */
+  public Cause ofHeld(Explanation why) {
+    return why.to(audience()).cause();
   }
 
   /** Notes that a generation is open, and how much time it has left. */
@@ -160,7 +166,6 @@ public final class WaitCauses {
     } else if (beforeDeadline == null) {
       Duration delay = left.minus(explainer.lead());
       beforeDeadline = explainer.askAboutEnd(Wait.of(point, open), now.wallAfter(left), delay);
-      CompletableFuture<?> unusedWarning = beforeDeadline.thenAccept(this::warnOfDeaths);
       if (explainer.isCold() && !due) {
         CompletableFuture<?> unused = explainer.warmUp(Wait.of(point, open));
       }
@@ -205,10 +210,6 @@ public final class WaitCauses {
         || (!gather && !listeners.news().claimCause(point.id(), "waiting", found, now))) {
       return;
     }
-    logStillWaiting(point, names, found);
-  }
-
-  static void logStillWaiting(JournalName point, ShownNames names, Explanation found) {
     LOG.warn(
         "This process is still waiting at {}: {}",
         SyncSpaces.scopeOf(point.space()).inLog(point.id()),
@@ -221,14 +222,6 @@ public final class WaitCauses {
     List<Explanation> causes = answer.explanations().stream().map(it -> it.to(audience())).toList();
     logged.accept(causes, gather);
     listeners.at(point).forEach(each -> each.accept(causes, gather));
-    warnOfDeaths(answer);
-  }
-
-  /** The question before the deadline is answered even if every caller has left since. */
-  private void warnOfDeaths(Answer answer) {
-    if (waiting) {
-      warnings.warnOfDeaths(answer);
-    }
   }
 
   Audience audience() {
@@ -242,7 +235,7 @@ public final class WaitCauses {
     Optional<RootCause> found =
         open instanceof Gather gather ? ofGather(gather, deadline) : ofBarrier(open, deadline);
     if (pause.isEmpty()) {
-      return warnings.withDeadArrivals(found, open);
+      return found;
     }
     Set<String> own =
         open.claims().stream()

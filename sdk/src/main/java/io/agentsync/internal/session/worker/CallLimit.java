@@ -94,11 +94,8 @@ final class CallLimit implements TimeLimit {
   }
 
   @Override
-  public synchronized Duration untilHalfway(Optional<Duration> ofSpec) {
-    if (request != null && request.timeout().isEmpty() && request.view().isEmpty()) {
-      timeout = ofSpec.orElse(timeout);
-    }
-    return Duration.ofNanos(start + nanos(timeout) / 2 - ticker.nanos());
+  public synchronized void waitsFor(Duration timeout) {
+    this.timeout = timeout;
   }
 
   /** Returns when the call has to end; empty if it has no limit at the moment. */

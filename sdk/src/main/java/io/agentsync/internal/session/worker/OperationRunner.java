@@ -1,7 +1,10 @@
 package io.agentsync.internal.session.worker;
 
+import static io.agentsync.internal.session.worker.Admission.Simple.PASS;
+
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.session.context.OperationIds;
+import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.session.watch.LocalOperations;
 import io.agentsync.internal.session.watch.ResultCauses;
 import io.agentsync.internal.session.watch.WaitCauses;
@@ -18,7 +21,6 @@ import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.PhaseCall;
 import io.agentsync.internal.syncpoint.RefusedArrival;
-import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.Success;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
@@ -30,6 +32,7 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
+import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import java.time.Duration;
@@ -40,7 +43,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +64,8 @@ final class OperationRunner implements LocalOperations {
   private final SharedIds sharedIds;
   private final KeptResults results;
   private final JobGate job;
+  private final WaiterGate waiters;
+  private final ReplayGate replays;
   private final List<PendingOperation<?>> submitted =
       Collections.synchronizedList(new ArrayList<>());
   private final List<PendingOperation<?>> cancelled =
@@ -76,8 +80,10 @@ final class OperationRunner implements LocalOperations {
    */
   private final Map<Long, List<PendingOperation<?>>> waiting = new HashMap<>();
 
-  /** Calls that take no step until a hold has ended (SP-26). */
+  /** Calls that a gate has held back, until the journal changes or the next turn comes. */
   private final List<PendingOperation<?>> held = new ArrayList<>();
+
+  private Duration shortestHold = Ticker.TICK;
 
   /** Saves each arrival a scan of all waiting operations, since few callers use failFast. */
   private boolean failFastUsed;
@@ -99,7 +105,11 @@ final class OperationRunner implements LocalOperations {
       OperationIds ids,
       SharedIds sharedIds,
       KeptResults results,
-      JobGate job) {
+      JobGate job,
+      WaiterGate waiters,
+      ReplayGate replays) {
+    this.waiters = waiters;
+    this.replays = replays;
     this.job = job;
     this.results = results;
     this.sharedIds = sharedIds;
@@ -202,37 +212,18 @@ final class OperationRunner implements LocalOperations {
     }
   }
 
-  /** Holds back the calls of some agents that have yet to choose their generation. */
-  void hold(Set<String> agents) {
-    for (PendingOperation<?> call : List.copyOf(active)) {
-      if (call.newCall().filter(it -> agents.contains(it.agent())).isPresent()
-          && !call.isAbandoned()) {
-        held.add(call);
-        active.remove(call);
-        call.limit().markUnderway();
-      }
-    }
-  }
-
+  /** Lets the held calls ask their gates again. */
   void releaseHeld() {
-    if (anyHeld()) {
+    if (!held.isEmpty()) {
       active.addAll(held);
       held.clear();
+      shortestHold = Ticker.TICK;
     }
   }
 
-  boolean anyHeld() {
-    return !held.isEmpty();
-  }
-
-  boolean areAllHeld() {
-    return anyHeld() && active.isEmpty() && waiting.isEmpty();
-  }
-
-  /** Returns the time until the first held call has used up half of its timeout. */
-  Duration timeToHold() {
-    Optional<Duration> ofSpec = journal.state().newestSpec().map(Spec::timeout);
-    return Collections.min(held.stream().map(it -> it.limit().untilHalfway(ofSpec)).toList());
+  /** Returns when the held calls have to be released; empty if there are none. */
+  Optional<Duration> untilEndOfHold() {
+    return held.isEmpty() ? Optional.empty() : Optional.of(shortestHold);
   }
 
   boolean isEmpty() {
@@ -252,11 +243,6 @@ final class OperationRunner implements LocalOperations {
   @Override
   public boolean anyReading() {
     return waiting.containsKey(0L);
-  }
-
-  /** Returns the calls that have yet to choose their generation. */
-  List<JoinRequest> newCalls() {
-    return active.stream().flatMap(it -> it.newCall().stream()).toList();
   }
 
   /** Returns the active, the waiting and the held operations. */
@@ -364,7 +350,8 @@ final class OperationRunner implements LocalOperations {
     SyncPoint point = journal.state();
     RecordBatch arrivals = new RecordBatch(point);
     for (PendingOperation<?> operation : active) {
-      SyncRecord arrival = operation.stepToArrival(point, now, unusedId());
+      SyncRecord arrival =
+          operation.stepToArrival(point, now, unusedId(), it -> waiters.isClear(it, point, now));
       if (arrival == null) {
         break;
       }
@@ -421,10 +408,21 @@ final class OperationRunner implements LocalOperations {
       }
       addKnownCause(operation, point, now);
       Optional<T> refusal = job.refusal(operation.operation(), point, now);
+      Admission admission =
+          refusal.isEmpty() && operation.operation().countsArrivals()
+              ? waiters.beforeActing(operation, point, now)
+              : PASS;
+      if (admission != PASS) {
+        return stepInstead(operation, admission, point, now);
+      }
       Step<T> step =
           refusal.isPresent()
               ? new Step.Done<>(refusal.get())
               : past.next(operation.operation(), point, now, unusedId());
+      admission = refusal.isEmpty() ? admit(operation, step, point, now) : PASS;
+      if (admission != PASS) {
+        return stepInstead(operation, admission, point, now);
+      }
       if (step instanceof Step.Append<T> append) {
         unusedId = null;
         prepareAppend(operation, append.record());
@@ -441,9 +439,6 @@ final class OperationRunner implements LocalOperations {
         complete(operation, done.result(), point, now);
       } else {
         operation.waitAt(step);
-        if (operation.operation() instanceof JoinOperation.AwaitOutcome arrived) {
-          causes.warnings().warnOfOldArrivals(arrived.request(), point, arrived.waitsFor());
-        }
         waiting.putIfAbsent(operation.waitsFor(), new ArrayList<>());
         waitingFor(operation.waitsFor()).add(operation);
         failFastUsed |= operation.failFast();
@@ -452,9 +447,57 @@ final class OperationRunner implements LocalOperations {
     } catch (StoreUnreachableException e) {
       throw e;
     } catch (RefusedArrival e) {
+      Admission admission = waiters.beforeActing(operation, point, now);
+      if (admission != PASS) {
+        return stepInstead(operation, admission, point, now);
+      }
       outcomes.fail(operation, resultCauses.explain(e, point, now));
     } catch (AgentSyncException e) {
       outcomes.fail(operation, e);
+    }
+    return null;
+  }
+
+  /** The members of a team pass both gates, because a phase has its own rules (SP-23). */
+  private Admission admit(PendingOperation<?> call, Step<?> step, SyncPoint point, Moment now) {
+    JoinRequest request = call.request();
+    if (request == null || request.membership().isPresent()) {
+      return PASS;
+    }
+    Admission admission = waiters.admit(call, request, step, point, now);
+    return admission == PASS && job.inJob()
+        ? replays.admit(call, request, step, point, now)
+        : admission;
+  }
+
+  /** Does what a gate has decided in place of a call's step; returns the record to append. */
+  private @Nullable SyncRecord stepInstead(
+      PendingOperation<?> call, Admission admission, SyncPoint point, Moment now) {
+    if (admission instanceof Admission.Write write) {
+      prepareAppend(call, write.record());
+      return write.record();
+    }
+    if (admission instanceof Admission.Refuse refuse) {
+      if (call.operation() instanceof JoinOperation.ConfirmArrival confirm
+          && point.open().filter(it -> it.counts(confirm.arrival())).isPresent()) {
+        call.failOnceWithdrawn(refuse.reason());
+        call.giveUp();
+        return step(call, point, now);
+      }
+      outcomes.fail(call, refuse.reason());
+    } else if (admission instanceof Admission.Fail fail
+        && call.operation() instanceof JoinOperation) {
+      call.failOnceWithdrawn(fail.result());
+      call.giveUp();
+      return step(call, point, now);
+    } else if (admission instanceof Admission.Fail fail) {
+      outcomes.fail(call, new SyncFailedException(fail.result(), ""));
+    } else {
+      held.add(call);
+      if (admission instanceof Admission.Hold hold) {
+        shortestHold = Collections.min(List.of(shortestHold, hold.atMost()));
+        call.limit().markUnderway();
+      }
     }
     return null;
   }
@@ -489,7 +532,6 @@ final class OperationRunner implements LocalOperations {
       explained = Optional.of(resultCauses.explain(result, null, journal.state(), now));
     } else if (value instanceof SyncStatus status
         && operation.operation() instanceof ArriveOperation arrive) {
-      causes.warnings().warnOfOldArrivals(arrive.request(), point, status.generation());
       causes.warnings().warnOfReplay(arrive.request(), status.generation(), journal.state());
     }
     outcomes.complete(operation, (T) explained);

@@ -8,6 +8,7 @@ import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.internal.syncpoint.JoinOperation;
+import io.agentsync.internal.syncpoint.JoinOperation.AwaitOutcome;
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
 import io.agentsync.internal.syncpoint.JoinOperation.WithdrawArrival;
 import io.agentsync.internal.syncpoint.JoinRequest;
@@ -23,10 +24,12 @@ import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.WithdrawalReason;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Moment;
+import io.agentsync.model.SyncResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +61,9 @@ public final class PendingOperation<T> implements Runnable {
 
     /** Sets what the caller gets in place of the result {@code WITHDRAWN}. */
     default void failOnceWithdrawn(AgentSyncException failure) {}
+
+    /** Sets the result that the caller gets in place of {@code WITHDRAWN}. */
+    default void failOnceWithdrawn(SyncResult failure) {}
 
     /** Returns why an arrival is withdrawn. It is called during the worker's turn. */
     default Optional<WithdrawalReason> reasonToLeave(long generation) {
@@ -131,6 +137,10 @@ public final class PendingOperation<T> implements Runnable {
 
   void failOnceWithdrawn(AgentSyncException reason) {
     sink.failOnceWithdrawn(reason);
+  }
+
+  void failOnceWithdrawn(SyncResult result) {
+    sink.failOnceWithdrawn(result);
   }
 
   boolean mayReturn(T value) {
@@ -235,10 +245,22 @@ public final class PendingOperation<T> implements Runnable {
         : Optional.empty();
   }
 
-  /** Returns the request of a call that has yet to choose its generation. */
-  Optional<JoinRequest> newCall() {
-    Operation<?> call = operation instanceof ArriveOperation arrive ? arrive.join() : operation;
-    return call instanceof FindGeneration find ? Optional.of(find.request()) : Optional.empty();
+  /** Returns the request of a call that arrives; null for any other operation. */
+  @Nullable JoinRequest request() {
+    if (operation instanceof JoinOperation join) {
+      return join.request();
+    }
+    return operation instanceof ArriveOperation arrive ? arrive.request() : null;
+  }
+
+  /** Lets a waiting call use this process's present session if it has to arrive again. */
+  @SuppressWarnings("unchecked") // An operation is replaced by one of its own type.
+  void continueIn(String session) {
+    if (operation instanceof AwaitOutcome it) {
+      operation =
+          (Operation<T>)
+              new AwaitOutcome(it.request().in(session), it.arrival(), it.nonce(), it.missed());
+    }
   }
 
   Operation<T> operation() {
@@ -248,14 +270,19 @@ public final class PendingOperation<T> implements Runnable {
   /**
    * Takes the next step if that is to append an arrival or a start, and returns the record; else
    * null. Refusals are ignored, as the journal may have changed.
+   *
+   * @param clear whether an arrival needs no check first
    */
-  @Nullable SyncRecord stepToArrival(SyncPoint point, Moment now, String id) {
+  @Nullable SyncRecord stepToArrival(
+      SyncPoint point, Moment now, String id, Predicate<Arrive> clear) {
     if (!(operation instanceof FindGeneration) && !startsInOpenGather(point)) {
       return null;
     }
     try {
       if (operation.next(point, now, id) instanceof Step.Append<T> append
-          && (append.record() instanceof Arrive || append.record() instanceof Start)) {
+          && (append.record() instanceof Arrive it
+              ? clear.test(it)
+              : append.record() instanceof Start)) {
         return append(append, point);
       }
     } catch (AgentSyncException refused) {

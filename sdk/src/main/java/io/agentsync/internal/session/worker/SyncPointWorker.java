@@ -12,7 +12,6 @@ import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.session.watch.GenerationMonitor;
 import io.agentsync.internal.session.watch.LastLook;
 import io.agentsync.internal.session.watch.Monitors;
-import io.agentsync.internal.session.watch.RestartMonitor;
 import io.agentsync.internal.session.watch.SessionJobs;
 import io.agentsync.internal.session.watch.WaitCauses;
 import io.agentsync.internal.syncpoint.CancelOperation;
@@ -44,11 +43,13 @@ import org.jspecify.annotations.Nullable;
  * <em>turn</em> on behalf of all of them ({@link #work}):
  *
  * <ol>
- *   <li>It reads the journal, and withdraws what an earlier start has left ({@link FreshStart}).
+ *   <li>It reads the journal.
  *   <li>It ends the open generation if {@link GenerationMonitor} says so, for example at the
  *       deadline.
  *   <li>It has {@link OutcomePublisher} make any outcome durable and notify other processes.
  *   <li>It lets each operation take a step, appends the resulting records, and repeats from step 2.
+ *       {@link WaiterGate} may first withdraw dead arrivals, and it and {@link ReplayGate} may hold
+ *       a call back.
  * </ol>
  *
  * <p>Futures are completed after the lock is released, so user code never runs under it. {@link
@@ -94,7 +95,8 @@ public final class SyncPointWorker {
   private final WaitCauses causes;
   private final LastLook lastLook;
   private final JobGate job;
-  private final FreshStart freshStart;
+  private final WaiterGate waiters;
+  private final CutOffCalls cutOff;
   private final OperationIds ids;
   private final OutcomePublisher outcomes;
   private final JournalRotation rotation;
@@ -124,6 +126,10 @@ public final class SyncPointWorker {
   private volatile Moment now;
 
   private boolean justRead;
+
+  /** How long the end of an overdue generation has to wait for a sign of life, if it does. */
+  private Optional<Duration> endInDoubt = Optional.empty();
+
   private boolean journalClosed = true;
   private int openings;
 
@@ -151,8 +157,7 @@ public final class SyncPointWorker {
     this.past = new PastGenerations(store, point, this::readHistory);
     this.lock = new TurnLock(this, notifications);
     this.turns = mode.turnsOf(this, lock, journal, past);
-    RestartMonitor restarts = monitors.restartsAt(point);
-    this.causes = monitors.causesAt(point, restarts, turns::spareNanos);
+    this.causes = monitors.causesAt(point, turns::spareNanos);
     this.lastLook = causes.lastLook();
     this.monitor = monitors.monitorAt(point, causes, turns::spareNanos);
     this.outcomes = new OutcomePublisher(context, notifications, point, journal);
@@ -161,6 +166,8 @@ public final class SyncPointWorker {
     SharedIds sharedIds = new SharedIds(store, point, journal);
     this.job = new JobGate(jobs, point, sharedIds, this);
     this.ids = context.ids();
+    HeldCalls held = new HeldCalls(ticker, causes);
+    this.waiters = new WaiterGate(context, point, journal, monitors.probeAt(point), held);
     this.operations =
         new OperationRunner(
             journal,
@@ -172,9 +179,10 @@ public final class SyncPointWorker {
             ids,
             sharedIds,
             results,
-            job);
-    this.freshStart =
-        new FreshStart(context, journal, operations, restarts, monitor.deadlines(), this::poll);
+            job,
+            waiters,
+            new ReplayGate(context, point, notifications, held));
+    this.cutOff = new CutOffCalls(context, point, operations);
     this.outage = new StoreOutage(journal, operations, monitor.deadlines());
     this.now = time.now();
   }
@@ -414,6 +422,7 @@ public final class SyncPointWorker {
    */
   private void work(boolean longWait) {
     try {
+      operations.releaseHeld();
       boolean isNew = job.check(operations, journal.expectsFirst());
       boolean news = notified.getAndSet(false);
       boolean onlyNotified = news && !operations.anyActive();
@@ -436,10 +445,12 @@ public final class SyncPointWorker {
           operations.takeCancellations();
           now = time.now();
         }
-        moveToNextJournal();
-        if (freshStart.prepareArrivals()) {
+        if (waiters.hasFoundDead()) {
+          waiters.withdrawDead();
           now = time.now();
         }
+        operations.releaseHeld();
+        moveToNextJournal();
         endGenerationIfDue();
         settleOutcomes();
         if (operations.anyActive()) {
@@ -449,7 +460,7 @@ public final class SyncPointWorker {
           moveToNextJournal();
         }
         batch = operations.step(time.now());
-      } while (!batch.isEmpty());
+      } while (!batch.isEmpty() || waiters.hasFoundDead());
       operations.streamResults();
       if (mustRead) {
         job.afterReading(journal.state());
@@ -465,6 +476,7 @@ public final class SyncPointWorker {
       if (e instanceof StoreException && !(e instanceof StoreBusyException)) {
         noteFailure();
       }
+      endInDoubt = Optional.empty();
       operations.releaseHeld();
       outage.failed(e, longWait, time.now());
     }
@@ -493,8 +505,7 @@ public final class SyncPointWorker {
         || checkCurrent
         || !operations.anyActive()
         || !journal.inUse()
-        || rotation.isDue()
-        || freshStart.isDue()) {
+        || rotation.isDue()) {
       return RecordBatch.NONE;
     }
     Moment start = time.now();
@@ -546,14 +557,19 @@ public final class SyncPointWorker {
    * Ends the open generation if its job is canceled, it is overdue, or it can no longer complete.
    */
   private void endGenerationIfDue() {
-    // The deadline may belong to an earlier start, whose arrivals are about to be withdrawn.
-    Generation open =
-        isIdle() || operations.areAllHeld() ? null : journal.state().open().orElse(null);
+    Generation open = isIdle() ? null : journal.state().open().orElse(null);
+    endInDoubt = Optional.empty();
     CancelOperation cancel = job.cancel();
     if (open != null && cancel != null) {
       journal.appendAndRead(List.of(cancel.abort(open, ids.next(), now)));
       now = time.now();
       return;
+    }
+    if (open != null && monitor.isOverdue(open, now) && !operations.sparesOverdue()) {
+      endInDoubt = waiters.beforeDeadline(open, now);
+      if (endInDoubt.isPresent() || !open.open() || journal.over()) {
+        return;
+      }
     }
     List<SyncRecord> due =
         open == null ? List.of() : monitor.dueRecords(journal.state(), open, operations, now);
@@ -574,7 +590,7 @@ public final class SyncPointWorker {
         rotation.replace(e);
       }
     }
-    freshStart.resumeCutOff();
+    cutOff.resume(journal.state());
     operations.resumeEnded();
   }
 
@@ -585,13 +601,12 @@ public final class SyncPointWorker {
   /** Ends every turn, even one that has failed. */
   void planNextPoll() {
     awaited = !isIdle();
-    causes.noteWaiting(operations.anyWaiting());
     hasGather = point.space().inJob() && journal.state().gather().isPresent();
     nextPoll = ticker.nextTick();
-    if (awaited && !operations.areAllHeld()) {
-      outage.untilDue(journal.state(), time.now()).ifPresent(this::pollWithin);
+    if (awaited) {
+      endInDoubt.or(() -> outage.untilDue(journal.state(), time.now())).ifPresent(this::pollWithin);
     }
-    freshStart.untilEndOfHold().ifPresent(this::pollWithin);
+    operations.untilEndOfHold().ifPresent(this::pollWithin);
     turns.afterTurn(journal.state(), outage);
     job.afterTurn(!operations.isEmpty());
   }

@@ -3,7 +3,6 @@ package io.agentsync.internal.session.worker;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import java.time.Duration;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,14 +18,8 @@ public interface TimeLimit {
     return step;
   }
 
-  /**
-   * Returns the time until a call that has not arrived has used up half of its timeout.
-   *
-   * @param ofSpec the timeout that applies if the call has none of its own
-   */
-  default Duration untilHalfway(Optional<Duration> ofSpec) {
-    return Duration.ZERO;
-  }
+  /** Notes the timeout of a call that is held back, which may come from a generation. */
+  default void waitsFor(Duration timeout) {}
 
   /** Notes whether the call waits for the history to be read. */
   default void readsHistory(boolean reads) {}

@@ -50,7 +50,7 @@ class GenerationMonitorTest {
   private final Monitors monitors =
       new Monitors(
           context,
-          new ProcessStart(context, time.now(), new Takeovers(), null),
+          new Takeovers().latestOr(time.now()),
           new AgentLives(store, time, Ticker.SYSTEM),
           scanner,
           null,
@@ -60,8 +60,7 @@ class GenerationMonitorTest {
   private final GenerationMonitor monitor =
       monitors.monitorAt(
           TestProcess.POINT,
-          monitors.causesAt(
-              TestProcess.POINT, monitors.restartsAt(TestProcess.POINT), () -> Long.MAX_VALUE),
+          monitors.causesAt(TestProcess.POINT, () -> Long.MAX_VALUE),
           () -> Long.MAX_VALUE);
 
   @BeforeEach

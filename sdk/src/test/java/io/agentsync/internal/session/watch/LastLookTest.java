@@ -228,7 +228,6 @@ class LastLookTest {
             now,
             Instant.MAX,
             List.of(),
-            List.of(),
             Optional.empty(),
             Map.of(),
             Optional.of(known)),
