@@ -32,8 +32,8 @@ import picocli.CommandLine.TypeConversionException;
         """
         All agents that are waiting when a generation ends get the same outcome. An agent that
         comes later begins the next generation, unless a job or run replays a completed one. Exits
-        with 0 if the outcome is COMPLETED or FORCED, and with 1 otherwise. Interrupting the
-        command withdraws the arrival.
+        with 0 if the outcome is COMPLETED or FORCED, and with 1 otherwise. If the command is
+        interrupted or killed, its agent has not arrived.
         """)
 public final class SyncCommand extends Subcommand<ExitCode> {
 
