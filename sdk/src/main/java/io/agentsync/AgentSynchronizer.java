@@ -453,7 +453,8 @@ public final class AgentSynchronizer implements AutoCloseable {
 
   /**
    * Waits for the newest generation to end, without participating in it. Returns immediately if it
-   * has already ended.
+   * has already ended. If it ends because all of its waiting agents have died, this method waits
+   * for the next one.
    *
    * <p>A read-only database role can wait, too. It cannot end an overdue generation, so it gets a
    * {@link ReadOnlyStoreException} if no other process does.

@@ -1,5 +1,6 @@
 package io.agentsync.admin;
 
+import io.agentsync.internal.barrier.Barriers;
 import io.agentsync.internal.barrier.Member;
 import io.agentsync.internal.codec.RejectionText;
 import io.agentsync.internal.command.StoreIdentity;
@@ -25,10 +26,12 @@ import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.SyncResult;
 import io.agentsync.model.report.Desertion;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.MissedByScript;
 import io.agentsync.model.text.Scope;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -68,6 +71,15 @@ public final class LocalAgents {
    */
   public void actAsExec() {
     handle.actAsExec();
+  }
+
+  /**
+   * Waits for a generation of a barrier. If all of its waiting agents turn out to have died, this
+   * waits for the next one.
+   */
+  public Optional<SyncResult> awaitFrom(String syncId, long generation, Duration maxWait)
+      throws InterruptedException {
+    return new Barriers(context).watchFrom(syncId, generation, maxWait);
   }
 
   /** Throws what {@code joinPhasesAsGuest} would for a named member, or for the wrong phases. */
@@ -111,8 +123,7 @@ public final class LocalAgents {
 
   /**
    * Runs code that waits at a sync point, and reports each new urgent cause of that wait to a
-   * listener. A warning about an arrival (SP-26) comes as a cause that is over, or of the kind
-   * {@code DIED_WAITING}.
+   * listener.
    *
    * @param listener called on a library thread, which it must not block
    */

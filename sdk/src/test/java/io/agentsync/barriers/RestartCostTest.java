@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Counts the requests about sessions, with which every check for a restart begins. */
+/** Counts the requests about sessions, with which a process checks for dead waiters. */
 class RestartCostTest {
 
   private static final Set<String> BOTH = Set.of("a", "b");
@@ -22,7 +22,7 @@ class RestartCostTest {
   private static final SyncOptions NO_PROBES = SyncOptions.builder().waitForLost().build();
 
   @Test
-  void sp26_aTeamInStepPaysOneRequest_howeverManyRoundsFollow() throws Exception {
+  void sp26_aTeamInStepPaysTwoRequests_howeverManyRoundsFollow() throws Exception {
     try (Machines machines = new Machines()) {
       AgentSynchronizer first = machines.machine(Duration.ZERO).process();
       CompletableFuture<SyncResult> waiting =
@@ -40,7 +40,7 @@ class RestartCostTest {
         waiting = first.joinOrCreateSyncPoint("p", "a", BOTH, NO_PROBES);
       }
 
-      assertThat(counted.sessionReads).hasValue(1);
+      assertThat(counted.sessionReads).hasValue(2);
     }
   }
 }

@@ -2,7 +2,6 @@ package io.agentsync.cli.invocation;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.StoreLocation;
-import io.agentsync.model.CauseKind;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.report.Desertion;
@@ -88,9 +87,7 @@ public final class MessageWriter {
     Consumer<Explanation> print =
         found -> {
           List<Text> summary = found.summary();
-          if (found.cause().over() || found.cause().kind() == CauseKind.DIED_WAITING) {
-            printTrouble(List.of(Text.of("warning: ", summary.get(0)), summary.get(1)));
-          } else if (!options.quiet) {
+          if (!options.quiet) {
             printTrouble(
                 List.of(
                     Text.format("still waiting at %s: %s", syncId, summary.get(0)),

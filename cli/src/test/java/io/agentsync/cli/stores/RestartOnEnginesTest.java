@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.SynchronizedAgent;
 import io.agentsync.cli.testing.LocalEnsemble;
 import io.agentsync.cli.testing.LocalPostgres;
-import io.agentsync.cli.testing.LogTap;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.view.SyncSpaces;
@@ -24,8 +22,6 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.text.Scope;
 import java.io.IOException;
-import java.lang.ref.Reference;
-import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -39,12 +35,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,59 +63,6 @@ class RestartOnEnginesTest {
     String newLocation(Duration sessionTimeout) {
       return directory.resolve("store").toString();
     }
-
-    @Test
-    void sp26_aProgramWithoutExecuteStartsAfresh() throws Exception {
-      kill(startWaiting(expiring, "old", "a"));
-      AgentSynchronizer restarted = closeLater(AgentSynchronizer.open(location));
-      List<Member> members = Stream.of("b", "c", "a").map(it -> new Member(it, restarted)).toList();
-
-      SyncOptions options = options("new").build();
-      List<CompletableFuture<SyncResult>> calls =
-          members.stream().map(it -> it.syncWithAgents("p", TEAM, options)).toList();
-
-      assertThat(calls).allMatch(it -> it.join().payloads().equals(ALL_NEW));
-    }
-
-    @Test
-    void sp26_anAgentObjectCountsAfterItHasBeenCollected() throws Exception {
-      kill(startWaiting(expiring, "old", "a"));
-      AgentSynchronizer restarted = closeLater(AgentSynchronizer.open(location));
-      Member b = new Member("b", restarted);
-      WeakReference<Member> a = new WeakReference<>(new Member("a", restarted));
-      while (!a.refersTo(null)) {
-        System.gc();
-      }
-
-      try {
-        Future<SyncResult> first = arrive(restarted, "new", b.getName(), "c", "a");
-
-        assertThat(first.get().payloads()).isEqualTo(ALL_NEW);
-      } finally {
-        Reference.reachabilityFence(b);
-      }
-    }
-
-    @Test
-    void sp26_aSurvivorMeetsAKilledArrival_althoughItHasCreatedThatAgent() throws Exception {
-      AgentSynchronizer survivor = closeLater(AgentSynchronizer.open(location));
-      var unused = TEAM.stream().map(it -> new Member(it, survivor)).toList();
-      kill(startWaiting(expiring, "old", "a"));
-
-      Future<SyncResult> first = arrive(survivor, "new", "b", "c");
-
-      assertThat(first.get().payloads()).containsEntry("a", "old");
-    }
-
-    @Test
-    void sp26_aPredecessorThatAnOperatorHasDeregisteredHasDiedToo() throws Exception {
-      kill(startWaiting(expiring, "old", "a", "b"));
-      deregister("a", "b");
-
-      Future<SyncResult> first = arrive(closeLater(register(location, "b")), "new", "b", "c", "a");
-
-      assertThat(first.get().payloads()).isEqualTo(ALL_NEW);
-    }
   }
 
   @Nested
@@ -141,11 +81,12 @@ class RestartOnEnginesTest {
           .formatted(database, schema, sessionTimeout.toSeconds());
     }
 
-    /** Without the restart, the caller's session timeout of 3 s would end the hold after 7 s. */
+    /** The old session has lost its connection, so it cannot outlive its timeout of 3 s. */
     @Test
     void sp26_aHoldOutlastsTheExtraTimeAfterARestartOfTheServer() throws Exception {
       cutOffUnexpired(location, Duration.ofMinutes(5));
       sql("UPDATE sign_of_life SET seen = pg_postmaster_start_time() - interval '1 s'");
+      sql("UPDATE session SET timeout = interval '3 s'");
       AgentSynchronizer restarted = closeLater(register(expiring, "b"));
       Future<SyncResult> held =
           restarted.joinOrCreateSyncPoint("p", "b", TEAM, options("new").build());
@@ -211,14 +152,34 @@ class RestartOnEnginesTest {
     }
 
     @Test
-    void sp26_aSurvivorMeetsAKilledArrival_althoughTheOthersWereRestarted() throws Exception {
-      AgentSynchronizer survivor = closeLater(register(location, "c"));
-      kill(startWaiting(expiring, "old", "a", "b"));
-      startWaiting(location, "new", "b", "a");
+    void sp26_aSurvivorWaitsForTheSuccessorOfAKilledAgent() throws Exception {
+      AgentSynchronizer survivor = closeLater(register(location, "b", "c"));
+      kill(startWaiting(expiring, "old", "a"));
+      Thread.sleep(1_000);
 
-      Future<SyncResult> last = arrive(survivor, "old", "c");
+      Future<SyncResult> first = arrive(survivor, "new", "b", "c");
+      startWaiting(location, "new", "a");
 
-      assertThat(last.get().payloads()).isEqualTo(Map.of("a", "old", "b", "new", "c", "old"));
+      assertThat(first.get().payloads()).isEqualTo(ALL_NEW);
+    }
+
+    @Test
+    void sp26_anUnregisteredTeamStartsAfreshToo() throws Exception {
+      kill(startWaiting(expiring, "old", "a"));
+
+      Future<SyncResult> first = arrive(closeLater(register(location)), "new", "b", "c", "a");
+
+      assertThat(first.get().payloads()).isEqualTo(ALL_NEW);
+    }
+
+    @Test
+    void sp05_aSecondProcessUnderOneNameIsRefused() throws Exception {
+      Process first = startWaiting(location, "old", "a");
+      AgentSynchronizer second = closeLater(register(location));
+
+      assertThatThrownBy(() -> second.meet("p", "a", TEAM, options("new").build()))
+          .isInstanceOf(AgentConflictException.class)
+          .hasMessageContaining("pid " + first.pid());
     }
 
     @Test
@@ -346,63 +307,51 @@ class RestartOnEnginesTest {
     }
 
     @Test
-    void sp26_aSessionThatIsGoneDoesNotEndTheHoldForAnother() throws Exception {
-      AgentSynchronizer predecessor = register(closeLater(new Relay(location)).location(), "c");
-      String session = store.sessions().get(0).id();
-      cutOffUnexpired(location.replace("session-timeout=30s", "session-timeout=6s"), MINUTE);
-      deregister("c");
-      predecessor.close();
-      store.deleteSession(session);
-      List<String> log = new CopyOnWriteArrayList<>();
-      closeLater(new LogTap(log::add));
-
-      var unused = arrive(closeLater(register(location, "c")), "new", "c", "b").get();
-
-      assertThat(log).anyMatch(it -> it.contains("a arrived at p#1 from a process that has died"));
-    }
-
-    @Test
-    void sp26_aSurvivorsAnswerEndsTheHold() throws Exception {
+    void sp26_aSurvivorsArrivalEndsTheHold() throws Exception {
       AgentSynchronizer survivor =
           closeLater(register(closeLater(new Relay(location)).location(), "c"));
       cutOffUnexpired(location, MINUTE);
-      List<String> log = new CopyOnWriteArrayList<>();
-      closeLater(new LogTap(log::add));
+      AgentSynchronizer restarted = closeLater(register(location, "b"));
+      Future<SyncResult> held =
+          restarted.joinOrCreateSyncPoint("p", "b", TEAM, options("new").build());
 
-      Future<SyncResult> held = arrive(closeLater(register(location, "b")), "new", "b");
       var unused = arrive(survivor, "old", "c");
 
       assertThat(held.get().payloads()).containsEntry("a", "old");
-      assertThat(log).noneMatch(it -> it.contains("still counts"));
     }
 
     @Test
-    void sp26_aHoldEndsAfterHalfOfTheTimeout_withAWarningThatClaimsNoDeath() throws Exception {
+    void sp26_aHeldCallFailsAtItsTimeout_andSaysWhy() throws Exception {
       cutOffUnexpired(location, MINUTE);
-      List<String> log = new CopyOnWriteArrayList<>();
-      closeLater(new LogTap(log::add));
 
       SyncResult result =
           closeLater(register(location, "b"))
-              .meet("p", "b", TEAM, options("new").timeout(Duration.ofSeconds(3)).build());
+              .meet("p", "b", TEAM, options("new").timeout(Duration.ofSeconds(2)).build());
 
-      assertThat(result.arrived()).containsExactly("a", "b");
-      assertThat(log)
-          .filteredOn(it -> it.contains("still counts"))
-          .singleElement()
-          .asString()
-          .contains("a arrived at p#1 from a process that has not answered in time");
+      assertThat(result.outcome()).isEqualTo(SyncOutcome.TIMED_OUT);
+      assertThat(result.cause().orElseThrow().message()).isEqualTo("a has given no sign of life");
     }
 
     @Test
-    void sp26_aHoldEndsInTimeForTheDeadlineOfAWaiterThatMayBeAlive() throws Exception {
-      cutOffUnexpired(location, Duration.ofSeconds(15));
-      AgentSynchronizer restarted = closeLater(register(location, "b"));
+    void sp26_aHoldGoesByTheTimeoutOfTheOldSession() throws Exception {
+      cutOffUnexpired(location, MINUTE);
 
-      SyncResult result = restarted.meet("p", "b", TEAM, options("new").build());
+      SyncResult result =
+          closeLater(register(expiring, "b"))
+              .meet("p", "b", TEAM, options("new").timeout(Duration.ofSeconds(8)).build());
 
-      assertThat(result.generation()).isEqualTo(1);
-      assertThat(result.arrived()).containsExactly("a", "b");
+      assertThat(result.arrived()).isEmpty();
+    }
+
+    @Test
+    void sp26_anOverdueMinimumIsNotMetByArrivalsInDoubt() throws Exception {
+      cutOffUnexpired(
+          location.replace("session-timeout=30s", "session-timeout=8s"),
+          options("old").timeout(Duration.ofSeconds(4)).atLeast(1));
+
+      Future<SyncResult> first = arrive(closeLater(register(location, "b")), "new", "b", "c", "a");
+
+      assertThat(first.get().payloads()).isEqualTo(ALL_NEW);
     }
 
     @Test
@@ -429,41 +378,6 @@ class RestartOnEnginesTest {
           .isEmpty();
     }
 
-    /** The hold goes by the caller's timeout of 3 s, while the old session lasts for 30 s. */
-    @Test
-    void sp26_aHoldLastsOneSessionTimeout_overAllCallsThatGiveItUp() throws Exception {
-      cutOffUnexpired(location, MINUTE);
-      AgentSynchronizer restarted = closeLater(register(expiring, "b"));
-
-      Set<String> arrived = Set.of();
-      while (!arrived.contains("b")) {
-        Future<SyncResult> call =
-            restarted.joinOrCreateSyncPoint("p", "b", TEAM, options("new").build());
-        assertThatThrownBy(() -> call.get(1, TimeUnit.SECONDS))
-            .isInstanceOf(TimeoutException.class);
-        arrived = restarted.getSyncStatus("p").arrived();
-        call.cancel(false);
-      }
-
-      assertThat(arrived).containsExactly("a", "b");
-    }
-
-    /** Once c has arrived, a's old arrival can no longer be withdrawn, so waiting is pointless. */
-    @Test
-    void sp26_aLaterArrivalEndsTheHoldBeforeTheOldSessionExpires() throws Exception {
-      cutOffUnexpired(location, MINUTE);
-      List<String> log = new CopyOnWriteArrayList<>();
-      closeLater(new LogTap(log::add));
-      AgentSynchronizer restarted = closeLater(register(location, "b"));
-      SyncOptions patient = options("new").timeout(Duration.ofHours(1)).build();
-      Future<SyncResult> held = restarted.joinOrCreateSyncPoint("p", "b", TEAM, patient);
-
-      Tool.in(Map.of("AGENT_SYNC_STORE", location)).run("arrive", "p", "--agent", "c");
-
-      assertThat(held.get().payloads()).containsEntry("a", "old");
-      assertThat(log).anyMatch(it -> it.contains("from a process that has not answered in time"));
-    }
-
     @Test
     void sp26_aHoldDelaysNoOtherCall() throws Exception {
       cutOffUnexpired(location, MINUTE);
@@ -479,10 +393,13 @@ class RestartOnEnginesTest {
 
     /** Lets a arrive from a process that then looks killed, and frees the names a and b. */
     void cutOffUnexpired(String where, Duration timeout) throws Exception {
+      cutOffUnexpired(where, options("old").timeout(timeout));
+    }
+
+    private void cutOffUnexpired(String where, SyncOptions.Builder options) throws Exception {
       link = closeLater(new Relay(where));
       AgentSynchronizer old = closeLater(register(link.location(), "a", "b"));
-      var unused =
-          old.joinOrCreateSyncPoint("p", "a", TEAM, options("old").timeout(timeout).build());
+      var unused = old.joinOrCreateSyncPoint("p", "a", TEAM, options.build());
       until(() -> !old.listActiveSyncPoints().isEmpty());
       link.cut();
       // Closing fails without a connection.
@@ -523,23 +440,6 @@ class RestartOnEnginesTest {
       System.out.println("arrived");
       System.in.readAllBytes();
       waiting.cancel(false);
-    }
-  }
-
-  /** An agent that is never executed. */
-  private static final class Member extends SynchronizedAgent {
-    Member(String name, AgentSynchronizer sync) {
-      super(name, sync);
-    }
-
-    @Override
-    protected boolean validateConfig() {
-      return true;
-    }
-
-    @Override
-    protected Map<String, Object> run() {
-      return Map.of();
     }
   }
 

@@ -1,28 +1,25 @@
 package io.agentsync.cli.waits;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
-import io.agentsync.model.SpecConflictException;
 import io.agentsync.model.SyncState;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** What callers are told about the arrival of ann, who was killed while she was waiting. */
+/** What becomes of the arrival of ann, who was killed while she was waiting. */
 @Timeout(60)
 @Tag("needs-time")
 class DeadArrivalsTest {
-
-  private static final String IF_RESTARTED = "If you restarted the whole team, ";
 
   @TempDir Path store;
 
@@ -47,78 +44,73 @@ class DeadArrivalsTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", " --run r", " --job j"})
+  void sp26_aLaterCallWaitsForHer(String scope) throws Exception {
+    killAnn("--with bob" + scope);
+
+    Ran bob = run("sync p --agent bob --with ann --timeout 2s" + scope);
+
+    assertThat(bob.err()).contains("timed out", "ann died while waiting at p");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--at-least 2", "--quorum 2"})
+  void sp26_sheDoesNotCountToward(String enough) throws Exception {
+    killAnn("--with bob,cy " + enough);
+
+    assertThat(run("sync p --agent bob --with ann,cy --timeout 1s " + enough).out())
+        .contains("TIMED_OUT", "Arrived: bob");
+  }
+
   @Test
-  void sp26_aPlainSyncPassesWithOneWarning_evenIfItIsQuiet() throws Exception {
+  void sp26_anArrivalThatDoesNotWaitWithdrawsHerToo() throws Exception {
     killAnn("--with bob");
 
-    Ran bob = run("sync p --agent bob --with ann -q");
-
-    assertThat(bob.code()).isZero();
-    assertThat(bob.err())
-        .startsWith("sync-diag: warning: ann arrived at p#1")
-        .contains("its arrival still counts")
-        .containsOnlyOnce(IF_RESTARTED);
+    assertThat(run("arrive p --agent bob --json").json().at("/missing").toString())
+        .isEqualTo("[\"ann\"]");
   }
 
   @Test
-  void sp26_whileTheGenerationIsOpen_theWarningHasTheRepair() throws Exception {
-    killAnn("--with bob,cy");
-
-    assertThat(run("arrive p --agent bob").err()).contains(IF_RESTARTED, "abort 'p#1'");
-  }
-
-  @Test
-  void sp26_aMismatchIsNotCalledATypo() throws Exception {
+  void sp26_theNextCallMayBringAnotherList() throws Exception {
     killAnn("--with bbo");
 
-    assertThat(run("sync p --agent bob --with ann").err())
-        .contains("MISMATCH", "the arrival of ann still counts")
-        .containsOnlyOnce(IF_RESTARTED)
-        .doesNotContain("typo");
+    assertThat(run("sync p --agent bob --with bob").code()).isZero();
   }
 
   @Test
-  void sp26_aTimeoutSaysSoToo() throws Exception {
-    killAnn("--with bob,cy");
-
-    Ran bob = run("sync p --agent bob --with ann,cy --timeout 100ms");
-
-    assertThat(bob.err()).containsSubsequence("the arrival of ann still counted", IF_RESTARTED);
-  }
-
-  @Test
-  void sp26_aRunRemembersWithoutAWarning() throws Exception {
-    killAnn("--with bob --run r");
-    run("register ann");
-    run("register bob");
-
-    Ran bob = run("sync p --agent bob --with ann --run r");
-
-    assertThat(bob.out()).contains("Payload from ann: 1");
-    assertThat(bob.err()).isEmpty();
-  }
-
-  @Test
-  void sp26_anArrivalThatFillsTheMinimumIsWarnedOfOnce_evenIfTheCallIsQuiet() throws Exception {
-    killAnn("--with bob,cy --at-least 2 --run r");
-
-    Ran bob = run("sync p --agent bob --with ann,cy --at-least 2 --run r --timeout 5s -q --json");
-
-    assertThat(bob.err())
-        .startsWith("sync-diag: warning: ann died after arriving at p")
-        .containsOnlyOnce("its arrival still counts");
-  }
-
-  @Test
-  void sp26_theConflictOfADeclarationNamesTheArrivalAndTheRepair() throws Exception {
+  void sp26_aDeclarationMayBringAnotherList() throws Exception {
     killAnn("--with bbo");
 
     try (AgentSynchronizer sync = AgentSynchronizer.open(store.toString())) {
-      assertThatThrownBy(() -> sync.createSyncPoint("p", Set.of("ann", "bob")))
-          .isInstanceOf(SpecConflictException.class)
-          .hasMessageContaining("ann arrived at p#1 from a process that has died")
-          .hasMessageEndingWith("abort 'p#1'");
+      assertThat(sync.createSyncPoint("p", Set.of("ann", "bob")).required()).contains("bob");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"force p", "excuse p bob", "force p --dry-run", "excuse p bob --dry-run"})
+  void sp26_aRepairDoesNotPassOnHerArrival(String repair) throws Exception {
+    killAnn("--with bob");
+
+    assertThat(run(repair + " --json").out())
+        .contains("ABORTED")
+        .doesNotContain("FORCED", "COMPLETED");
+  }
+
+  @Test
+  void sp26_anObserverFollowsToTheNextGeneration() throws Exception {
+    killAnn("--with bob");
+    run("force p");
+
+    assertThat(run("wait p --timeout 200ms").err()).contains("p#2 has not started");
+  }
+
+  @Test
+  void sp26_anObserverThatNamesHerGenerationGetsItsEnd() throws Exception {
+    killAnn("--with bob");
+    run("force p");
+
+    assertThat(run("wait p#1").err()).contains("ABORTED", "ann died while waiting at p");
   }
 
   @Test
@@ -132,16 +124,5 @@ class DeadArrivalsTest {
     try (AgentSynchronizer sync = AgentSynchronizer.open(store.toString())) {
       assertThat(sync.statistics().in(SyncState.ERROR)).isZero();
     }
-  }
-
-  @Test
-  void sp26_anUnreadableRegistryProvesNothing_butTheCallerIsWarned() throws Exception {
-    killAnn("--with bob");
-    Files.createDirectories(store.resolve("agents/bob.jsonl"));
-
-    Ran bob = run("sync p --agent bob --with ann");
-
-    assertThat(bob.code()).isZero();
-    assertThat(bob.err()).contains(IF_RESTARTED);
   }
 }

@@ -9,6 +9,7 @@ import io.agentsync.internal.syncpoint.DeclareOperation;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.PhaseCall;
 import io.agentsync.internal.syncpoint.Spec;
+import io.agentsync.internal.syncpoint.WatchOperation;
 import io.agentsync.internal.syncpoint.WithdrawOperation;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
@@ -145,7 +146,7 @@ public final class Barriers {
             () -> {
               try {
                 check.run();
-                return context.await(point, generation, maxWait);
+                return context.await(point, watching(point, generation), maxWait);
               } catch (UnknownSyncPointException unknown) {
                 JournalName gather = SyncSpaces.gather(point);
                 boolean hasAttempts = context.scope().isJob();
@@ -153,9 +154,21 @@ public final class Barriers {
                     || !SyncSpaces.isUsed(context.store(), gather)) {
                   throw unknown;
                 }
-                return context.await(gather, hasAttempts ? generation : Gather.NUMBER, maxWait);
+                long attempt = hasAttempts ? generation : Gather.NUMBER;
+                return context.await(gather, watching(gather, attempt), maxWait);
               }
             });
+  }
+
+  /** Waits for a barrier's generation or, if that dies out, for the next one (SP-26). */
+  public Optional<SyncResult> watchFrom(String syncId, long generation, Duration maxWait)
+      throws InterruptedException {
+    JournalName point = context.point(syncId);
+    return context.await(point, watching(point, generation).following(), Optional.of(maxWait));
+  }
+
+  private WatchOperation watching(JournalName point, long generation) {
+    return WatchOperation.of(point.id(), point.space().in(context.location()), generation);
   }
 
   private CompletableFuture<SyncResult> join(

@@ -9,6 +9,7 @@ import io.agentsync.internal.session.SpecCache;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.session.context.AgentObjects;
+import io.agentsync.internal.syncpoint.WatchOperation;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -213,9 +214,10 @@ public final class ScopeContext {
    * Waits for a generation to end, or for the newest one if that is 0, without participating in it.
    * Returns nothing after {@code maxWait}, or once this is closed.
    */
-  public Optional<SyncResult> await(JournalName point, long generation, Optional<Duration> maxWait)
+  public Optional<SyncResult> await(
+      JournalName point, WatchOperation watch, Optional<Duration> maxWait)
       throws InterruptedException {
-    return shared.await(handle, point, generation, maxWait);
+    return shared.await(handle, point, watch, maxWait);
   }
 
   public boolean isClosed() {

@@ -81,11 +81,9 @@ final class SharedParts {
    * @return the result, or empty if {@code maxWait} elapses or the owner is closed first
    */
   Optional<SyncResult> await(
-      StoreHandle owner, JournalName point, long generation, Optional<Duration> maxWait)
+      StoreHandle owner, JournalName point, WatchOperation watch, Optional<Duration> maxWait)
       throws InterruptedException {
     Moment start = time.now();
-    WatchOperation watch =
-        WatchOperation.of(point.id(), point.space().in(store.location()), generation);
     Optional<SyncResult> seen;
     try {
       seen = owner.session().watch(owner, point, watch, maxWait);

@@ -29,6 +29,11 @@ public record WatchOperation(
     return new WatchOperation(syncId, location, number, number == 0, false);
   }
 
+  /** Returns the same for a caller that has named no generation, but has found the newest one. */
+  public WatchOperation following() {
+    return new WatchOperation(syncId, location, number, true, givenUpAlready);
+  }
+
   @Override
   public Step<Optional<SyncResult>> next(SyncPoint point, Moment now, String freshOp) {
     if (number == 0 && point.oldOutcomes().lacksNewest()) {

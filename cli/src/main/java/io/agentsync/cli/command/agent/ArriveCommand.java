@@ -123,7 +123,7 @@ public final class ArriveCommand extends Subcommand<ExitCode> {
   private ExitCode printOutcome(
       AgentSynchronizer synchronizer, String agent, SyncOptions options, GenerationId ended) {
     SyncResult result =
-        WaitCommand.await(synchronizer, ended, TIME_TO_READ)
+        WaitCommand.await(synchronizer, ended, false, TIME_TO_READ)
             .orElseThrow(() -> WaitCommand.interrupted(ended));
     SyncReport outcome =
         SyncReport.of(synchronizer.location(), call.scope(), Optional.of(agent), result);

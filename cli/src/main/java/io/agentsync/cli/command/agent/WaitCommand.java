@@ -17,6 +17,7 @@ import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.ReadOnlyStoreException;
 import io.agentsync.model.SyncDiagnosis;
+import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.UnknownSyncPointException;
@@ -46,7 +47,8 @@ import picocli.CommandLine.Parameters;
     footer =
         """
         If the latest generation has already ended, its outcome is returned immediately. To wait for
-        the next one, give its number, as in ID#2.
+        the next one, give its number, as in ID#2. Without a number, a generation whose waiting agents
+        have all died is skipped.
         Exits with 0 if the outcome is COMPLETED, PARTIAL or FORCED, and with 1 for any other outcome.
         Exits with 6 if the generation is still open when the timeout expires; you can then wait
         again. Interrupting the command does not affect the agents.
@@ -133,7 +135,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
                 SyncReport.of(
                     synchronizer.location(), call.scope(), Optional.empty(), result.get()),
                 Optional.empty());
-        if (!result.get().canceled()) {
+        if (!result.get().canceled() && result.get().generation() == first.generation()) {
           noteIfOld(first, maxWait.minus(rest.get()));
         }
         return code;
@@ -173,12 +175,16 @@ public final class WaitCommand extends Subcommand<ExitCode> {
         found
             .map(WaitDiagnosis::toSyncDiagnosis)
             .orElseGet(() -> new SyncDiagnosis(first, List.of(), List.of(), List.of()));
+    SyncStatus newest = diagnosis.status();
+    // Without a number, only a generation that has died out leaves a wait without an outcome.
+    boolean followed =
+        gather.isEmpty() && newest.outcome().equals(Optional.of(SyncOutcome.ABORTED));
+    long awaited = id.named() ? id.generation() : newest.generation() + (followed ? 1 : 0);
     return print(
         synchronizer,
         reads,
-        id.named() && id.generation() > diagnosis.status().generation()
-            ? SyncReport.notBegun(
-                synchronizer.location(), call.scope(), diagnosis.status(), id.generation(), waited)
+        awaited > newest.generation()
+            ? SyncReport.notBegun(synchronizer.location(), call.scope(), newest, awaited, waited)
             : SyncReport.stillOpen(synchronizer.location(), call.scope(), diagnosis, waited),
         found);
   }
@@ -286,7 +292,10 @@ public final class WaitCommand extends Subcommand<ExitCode> {
             .filter(Duration::isZero)
             .orElse(Duration.ofMillis(Math.max(0, rest.toMillis()) + 1));
     return call.messages()
-        .tellingCauses(synchronizer, id.syncId(), () -> await(synchronizer, meant, time));
+        .tellingCauses(
+            synchronizer,
+            id.syncId(),
+            () -> await(synchronizer, meant, !id.named() && gather.isEmpty(), time));
   }
 
   /** Another process of the same agent may still arrive, so this is not an error. */
@@ -303,13 +312,20 @@ public final class WaitCommand extends Subcommand<ExitCode> {
                 call.command(call.scope(), "arrive", id.syncId())));
   }
 
-  /** Waits for an outcome; returns empty if there was none in time, or after an interrupt. */
+  /**
+   * Waits for an outcome; returns empty if there was none in time, or after an interrupt.
+   *
+   * @param follows whether to wait for the next generation if all agents of this one have died
+   */
   static Optional<SyncResult> await(
-      AgentSynchronizer synchronizer, GenerationId id, Duration timeout) {
+      AgentSynchronizer synchronizer, GenerationId id, boolean follows, Duration timeout) {
     try {
-      return id.named()
-          ? synchronizer.awaitSyncPoint(id.syncId(), id.generation(), timeout)
-          : synchronizer.awaitSyncPoint(id.syncId(), timeout);
+      if (!id.named()) {
+        return synchronizer.awaitSyncPoint(id.syncId(), timeout);
+      }
+      return follows
+          ? synchronizer.admin().localAgents().awaitFrom(id.syncId(), id.generation(), timeout)
+          : synchronizer.awaitSyncPoint(id.syncId(), id.generation(), timeout);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Optional.empty();

@@ -216,7 +216,11 @@ public record SyncReport(
 
   /** Returns the last generation that has ended: the agent's next call comes after it. */
   public long after() {
-    return outcome.filter(SyncOutcome::ofGeneration).isPresent() ? generation : generation - 1;
+    // A call that was held back has failed on its own, without arriving.
+    boolean held = participated() && !canceled && !success() && !arrived.contains(agent.get());
+    return outcome.filter(SyncOutcome::ofGeneration).isPresent() && !held
+        ? generation
+        : generation - 1;
   }
 
   /** Returns the job or run, as a part of the heading. */

@@ -115,8 +115,8 @@ public record HeldCall(
                   those);
       case RESTARTED ->
           over
-              ? Text.format("Retry, or use a timeout that gives %s time for that work.", those)
-              : Text.format("Wait for %s, which needs no repair.", those);
+              ? Text.format("Retry, or use a longer timeout, so that %s can redo that work.", those)
+              : Text.format("The replay continues as soon as that work of %s is done.", those);
       case FAILED_AFTER_RESTART ->
           Text.format("Fix the error and restart %s%s.", those, over ? ", and then retry" : "");
     };

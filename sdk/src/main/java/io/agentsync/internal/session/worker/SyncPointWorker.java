@@ -567,6 +567,7 @@ public final class SyncPointWorker {
     }
     if (open != null && monitor.isOverdue(open, now) && !operations.sparesOverdue()) {
       endInDoubt = waiters.beforeDeadline(open, now);
+      now = time.now();
       if (endInDoubt.isPresent() || !open.open() || journal.over()) {
         return;
       }
