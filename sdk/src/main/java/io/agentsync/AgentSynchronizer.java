@@ -7,6 +7,7 @@ import io.agentsync.internal.naming.ShortIds;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.Cause;
@@ -329,7 +330,12 @@ public final class AgentSynchronizer implements AutoCloseable {
    *
    * <p>Each call applies to the first generation whose outcome this agent has not yet received.
    * Generations that completed before the agent's process started are skipped, except in a run,
-   * where their outcomes are returned immediately.
+   * where their outcomes are returned immediately. In a job, such a replay first waits for the
+   * teammates that have been started again too.
+   *
+   * <p>If this process is killed while it waits, its agent has not arrived. If another process is
+   * already waiting here under the same name, the future completes exceptionally with an {@link
+   * AgentConflictException}.
    *
    * <p><b>Giving up.</b> Unless the generation has already ended, the arrival is withdrawn when you
    * cancel, complete or time out the future or the last future that depends on it, or when the last

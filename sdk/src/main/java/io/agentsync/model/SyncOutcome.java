@@ -14,7 +14,11 @@ public enum SyncOutcome {
    * {@linkplain SyncOptions.Builder#atLeast enough agents} had arrived by the deadline.
    */
   FORCED(true),
-  /** The deadline passed while agents were still missing. */
+  /**
+   * The deadline passed while agents were still missing. A call also gets this on its own if its
+   * timeout passes while it is waiting for a sign of life, or for a teammate that has been started
+   * again. Its agent has then not arrived, and a retry is for the same generation.
+   */
   TIMED_OUT(false),
   /**
    * The generation was ended early, for example because an agent reported a failure, an operator

@@ -1,9 +1,10 @@
 package io.agentsync.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.model.Finding;
+import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.SyncOutcome;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -69,25 +70,21 @@ class AgentProcessesTest {
   }
 
   @Test
-  void aSecondLivingProcessThatArrivesAsTheSameAgentIsAFinding() throws Exception {
+  void sp05_aSecondProcessIsRefusedWhileTheFirstIsWaitingAsTheSameAgent() throws Exception {
     Process service = start("");
-    var meeting = sync.joinOrCreateSyncPoint("p", "a", Set.of("a", "b"));
 
-    assertThat(duplicates())
-        .singleElement()
-        .satisfies(
-            finding ->
-                assertThat(finding.evidence())
-                    .contains("pid " + service.pid(), "pid " + ProcessHandle.current().pid()));
-    service.destroyForcibly().waitFor();
-    assertThat(meeting).isNotDone();
-    assertThat(duplicates()).isEmpty();
+    assertThatThrownBy(() -> sync.meet("p", "a", Set.of("a", "b")))
+        .isInstanceOf(AgentConflictException.class)
+        .hasMessageContaining("pid " + service.pid());
   }
 
-  private List<Finding> duplicates() {
-    return sync.diagnoseSyncIssues("p").findings().stream()
-        .filter(finding -> finding.code().equals("duplicate-agents"))
-        .toList();
+  @Test
+  void sp05_theSecondProcessArrivesOnceTheFirstHasBeenKilled() throws Exception {
+    start("").destroyForcibly().waitFor();
+
+    var unused = sync.joinOrCreateSyncPoint("p", "a", Set.of("a", "b"));
+
+    assertThat(sync.meet("p", "b", Set.of("a", "b")).generation()).isEqualTo(2);
   }
 
   /** Returns when the agent waits. */

@@ -145,10 +145,14 @@ class ClockJumpTest {
 
   @Test
   void sp12_aWaiterEndsTheWaitOfAnEarlierOneThatDoesNotAnswer() throws Exception {
+    // A process that began after a's arrival would need a sign of life to arrive (SP-26).
+    AgentSynchronizer running = second.process();
+    running.meet("q", "b", Set.of("b"));
+    machines.pass(Duration.ofSeconds(2));
     var unused = join(first, "a");
     first.clockIsReachable = false;
     first.sleep(minutes(5));
-    CompletableFuture<SyncResult> b = join(second, "b");
+    CompletableFuture<SyncResult> b = running.joinOrCreateSyncPoint("p", "b", TEAM, TEN_MINUTES);
 
     first.sleep(minutes(5));
 

@@ -94,17 +94,16 @@ class ProcessesTest {
   }
 
   @Test
-  void theArrivalOfAKilledAgentRemains() throws Exception {
+  void sp26_theOthersKeepWaitingForAKilledAgent() throws Exception {
     Running a = startAgent("p", "a");
     Running b = startAgent("p", "b");
     awaitArrivals("p", 2);
     a.process().destroyForcibly();
     assertThat(a.ended().code()).isEqualTo(137);
-    Ran c = Tool.on(store()).run("sync p --agent c --with a,b,c --timeout 60s --json".split(" "));
+    Ran c = Tool.on(store()).run("sync p --agent c --with a,b,c --timeout 1s --json".split(" "));
     for (Ran ran : List.of(b.ended(), c)) {
-      assertThat(ran.code()).isZero();
-      assertThat(ran.json().get("outcome").asString()).isEqualTo("COMPLETED");
-      assertThat(ran.json().get("arrived").toString()).isEqualTo("[\"a\",\"b\",\"c\"]");
+      assertThat(ran.json().get("outcome").asString()).isEqualTo("TIMED_OUT");
+      assertThat(ran.json().get("missing").toString()).isEqualTo("[\"a\"]");
     }
   }
 

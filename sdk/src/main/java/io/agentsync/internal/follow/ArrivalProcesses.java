@@ -29,11 +29,6 @@ public final class ArrivalProcesses {
     return lifeOf(session) == SessionLife.DEAD;
   }
 
-  /** Like {@link #isDead}, but a server also proves an end by having no trace of the session. */
-  public boolean hasEnded(String session) {
-    return isDead(session) || (sessionsExpire && sessions.info(session).isEmpty());
-  }
-
   public boolean isAlive(String session) {
     return lifeOf(session) == SessionLife.ALIVE;
   }

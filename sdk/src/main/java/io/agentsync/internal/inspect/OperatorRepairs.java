@@ -132,7 +132,7 @@ public record OperatorRepairs(
       SignsOfLifeReader sessions = new SignsOfLifeReader(store);
       sessions.prefetch(waiting.stream().flatMap(it -> it.session().stream()).toList());
       waiting.stream()
-          .filter(it -> sessions.ofArrivals().hasEnded(it.session().orElseThrow()))
+          .filter(it -> sessions.ofArrivals().isDead(it.session().orElseThrow()))
           .forEach(it -> point.accept(Withdraw.ofDead(open, it, PREVIEW + "-" + it.op(), now)));
     }
   }

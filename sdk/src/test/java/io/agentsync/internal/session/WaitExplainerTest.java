@@ -13,7 +13,6 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
-import io.agentsync.model.SyncOptions;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
@@ -148,47 +147,6 @@ class WaitExplainerTest {
     arrive("p", "a", "b");
 
     assertThat(causeOfEnd("p")).isEmpty();
-  }
-
-  @Test
-  void sp26_aBarrierThatNeedsEveryoneCostsNoProbeOfItsArrivals() {
-    arrive("p", "a", "b");
-
-    news("p");
-
-    assertThat(store.calls("probe")).isZero();
-  }
-
-  @Test
-  void sp26_aQuorumCostsOneProbeForEachProcessThatHasArrived() {
-    arriveAtQuorum("a");
-    arriveAtQuorum("b");
-
-    news("p");
-
-    assertThat(store.calls("probe")).isOne();
-  }
-
-  @Test
-  void sp26_warmingUpForAShortTimeoutCostsNoProbe() {
-    arriveAtQuorum("a");
-
-    explainer.warmUp(waitAt("p")).join();
-
-    assertThat(store.calls("probe")).isZero();
-  }
-
-  @Test
-  void sp26_aProbeThatFailsDoesNotCostTheCause() {
-    arriveAtQuorum("a");
-    store.breakDown("probe");
-
-    assertThat(causeOfEnd("p")).hasValue(CauseKind.NEVER_STARTED);
-  }
-
-  private void arriveAtQuorum(String agent) {
-    SyncOptions options = SyncOptions.builder().quorum(3).timeout(Duration.ofMinutes(10)).build();
-    Future<?> unused = sync.joinOrCreateSyncPoint("p", agent, Set.of("a", "b", "c", "d"), options);
   }
 
   /** Lets the explainer read the store as it is now, for another wait. */

@@ -103,7 +103,7 @@ record FactWriter(CauseFacts bare) {
     } else if (reason instanceof ExitLoop it) {
       return sign(it).with(Fact.EXITS, it.exits()).with(Fact.RESTARTED, it.restarted());
     } else if (reason instanceof DiedWaiting it) {
-      return bare.with(Fact.POINT, it.syncIds().joined()).with(Fact.MORTAL, !it.lasts());
+      return bare.with(Fact.POINT, it.syncIds().joined()).with(Fact.MORTAL, ifTrue(!it.lasts()));
     }
     AwaitingRetry it = (AwaitingRetry) reason;
     return bare.with(Fact.TEXT, it.error()).with(Fact.RETRY, it.grace().toMillis());

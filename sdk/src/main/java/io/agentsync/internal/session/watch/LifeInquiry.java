@@ -62,6 +62,7 @@ final class LifeInquiry {
   private final Set<String> known = new HashSet<>();
   private final Deque<Silent> silent = new ArrayDeque<>();
   private final Set<String> alive = new HashSet<>();
+  private final Set<String> untraceable = new HashSet<>();
   private Duration pause = FIRST_PAUSE;
   private long nextRound;
 
@@ -123,8 +124,9 @@ final class LifeInquiry {
     return alive.contains(session);
   }
 
-  boolean isAnyAlive() {
-    return !alive.isEmpty();
+  /** Returns whether any process is alive, or the store has no trace of some sessions to ask. */
+  boolean isSettledFor(List<String> sessions) {
+    return !alive.isEmpty() || untraceable.containsAll(sessions);
   }
 
   /** Returns whether there was anyone to ask. */
@@ -146,16 +148,19 @@ final class LifeInquiry {
     ArrivalProcesses processes = new SignsOfLifeReader(context.store()).ofArrivals();
     for (Silent process : silent) {
       SessionState state = found.get(process.present);
-      if (state != null && state.info().life() != Life.DEAD) {
+      if (state == null) {
+        untraceable.add(process.session);
+      } else if (state.info().life() != Life.DEAD) {
         compareNotes(process, state.notes());
-      } else if (state == null || processes.isDead(process.present)) {
+      } else if (processes.isDead(process.present)) {
         dead.add(process.session);
       } else {
         process.present = processes.latest(process.present);
         process.firstNotes = null;
       }
     }
-    silent.removeIf(it -> isAlive(it.session) || dead.contains(it.session));
+    silent.removeIf(
+        it -> isAlive(it.session) || untraceable.contains(it.session) || dead.contains(it.session));
     known.removeAll(dead);
   }
 

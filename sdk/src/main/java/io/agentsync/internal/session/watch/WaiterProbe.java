@@ -125,7 +125,7 @@ public final class WaiterProbe {
     ArrivalProcesses processes = signs.ofArrivals();
     alive.removeAll(sessions);
     for (String session : sessions) {
-      if (processes.hasEnded(session)) {
+      if (processes.isDead(session)) {
         dead.add(session);
       } else if (processes.isAlive(session)) {
         alive.add(session);
@@ -141,7 +141,7 @@ public final class WaiterProbe {
   public boolean needsSignOfLife(DeadWaiters waiters, Moment now) {
     return asks()
         && waiters.allPrecede(processStart.get(), now)
-        && !inquiry(waiters.generation()).isAnyAlive();
+        && !inquiry(waiters.generation()).isSettledFor(sessionsOf(waiters.others()));
   }
 
   /** Asks the processes of some arrivals for a sign of life, the last one first. */

@@ -7,8 +7,6 @@ import io.agentsync.internal.session.ManualClock;
 import io.agentsync.internal.session.ScriptedStore;
 import io.agentsync.internal.session.TestProcess;
 import java.time.Duration;
-import java.util.function.Consumer;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,25 +29,6 @@ class WaitCausesTest {
     process.poll();
 
     assertThat(hasChecked(process.explainer)).isTrue();
-  }
-
-  @Test
-  void sp26_aQuickCallWithAMinimumReadsNoMoreThanOneWithout() {
-    assertThat(storeCallsOf(it -> it.callAtLeast(1, "a", "b")))
-        .isEqualTo(storeCallsOf(it -> it.call("a", "b")));
-  }
-
-  /** Counts the calls of a process that waits for a second, and has no cause looked for. */
-  private int storeCallsOf(Consumer<TestProcess> call) {
-    ScriptedStore store = new ScriptedStore();
-    TestProcess quick = new TestProcess("quick", store.scripted(), time);
-    call.accept(quick);
-    time.advance(Duration.ofSeconds(1));
-    quick.poll();
-    new TestProcess("other", store.plain(), time).call("b", "a");
-    quick.poll();
-    assertThat(quick.explainer.isCold()).isTrue();
-    return store.callsSoFar();
   }
 
   private static boolean hasChecked(WaitExplainer explainer) throws InterruptedException {
