@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.session.PrintedWarnings;
 import io.agentsync.model.text.Scope;
-import io.agentsync.teams.TeamProcesses.Member;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,12 +20,9 @@ class TeamLogTest {
 
     public static void main(String[] args) throws Exception {
       try (TeamProcesses team = new TeamProcesses(Path.of(args[0]), Scope.NONE)) {
-        Member ann = team.start("ann", "ann");
-        team.pass(1, ann);
-        ann.stop();
         var unused = team.start("cy", "cy,dan").advance();
         for (int i = 0; i < 3; i++) {
-          team.retry("b", "cy");
+          team.retry("a", "cy");
         }
       }
     }
@@ -44,13 +40,8 @@ class TeamLogTest {
   }
 
   @Test
-  void sp25_aTakeoverNamesTheOtherTeam_andTheWayOut() {
-    assertThat(log.get(0)).contains("the team of ann", "b in round 1", "its own names");
-  }
-
-  @Test
   void theFirstAndSecondOfThreeFailedAttemptsAreLogged_onceEach() {
-    assertThat(log.subList(1, log.size()))
+    assertThat(log)
         .satisfiesExactly(
             it ->
                 assertThat(it)

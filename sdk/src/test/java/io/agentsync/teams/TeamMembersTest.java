@@ -93,7 +93,7 @@ class TeamMembersTest {
     ann.kill();
 
     assertThatThrownBy(team.start("cy", "cy,dan")::phases)
-        .hasMessageContainingAll("the team of ann and bob", "bob is still running", "its own");
+        .hasMessageContainingAll("the team of ann and bob", "bob is still running");
   }
 
   @Test
@@ -105,22 +105,44 @@ class TeamMembersTest {
   }
 
   @Test
-  void sp25_aRenamedTeamContinues_andSaysSoForThatRound() throws Exception {
+  void sp25_strangersAreRefusedAfterTheTeamHasStopped_andGetTheWaysOut() throws Exception {
     Member ann = team.start("ann", "ann");
-    team.pass(3, ann);
+    team.pass(1, ann);
     ann.stop();
-    Member cy = team.start("cy", "cy,dan");
-    Member dan = team.start("dan", "cy,dan");
-    Future<SyncResult> wait = cy.advance();
-    team.awaitArrival("b", "cy");
+
+    assertThatThrownBy(team.start("cy", "cy,dan")::phases)
+        .hasMessageContainingAll(
+            "the team of ann uses them, and has stopped at b in round 1",
+            "a new job ID, or other names for the phases",
+            "two steps: complete a phase with the new members and ann");
+  }
+
+  @Test
+  void sp25_aTeamIsReplacedInTwoSteps() throws Exception {
+    Member ann = team.start("ann", "ann");
+    team.pass(1, ann);
+    ann.stop();
+    Member[] both = {team.start("ann", "ann,cy"), team.start("cy", "ann,cy")};
+    team.pass(1, both);
+    List.of(both).forEach(Member::stop);
+
+    team.pass(1, team.start("cy", "cy"));
 
     assertThat(team.team()).hasToString("b in round 2");
-    assertThat(team.team().tookOverFrom()).containsExactly("ann");
+    assertThat(team.team().members()).containsExactly("cy");
+  }
 
-    dan.advance().get();
-    wait.get();
-    team.pass(1, cy, dan);
-    assertThat(team.team().tookOverFrom()).isEmpty();
+  @Test
+  void sp25_aTeamThatHasCompletedNoPhaseLocksNobodyOut() throws Exception {
+    Member typo = team.start("an", "an,bo");
+    var unused = typo.advance();
+    team.awaitArrival("a", "an");
+    typo.kill();
+    team.processes.time.advance(Duration.ofSeconds(1));
+
+    team.pass(1, team.start("ann", "ann,bob"), team.start("bob", "ann,bob"));
+
+    assertThat(team.team().members()).containsExactly("ann", "bob");
   }
 
   /** Kills a team of three while ann is waiting in its second round. */

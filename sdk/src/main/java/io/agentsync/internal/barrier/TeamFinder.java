@@ -22,9 +22,9 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.report.PhasePosition;
 import io.agentsync.model.report.PhaseStatus;
 import io.agentsync.model.report.Team;
-import io.agentsync.model.text.LoggerNames;
 import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import java.util.HashMap;
@@ -34,8 +34,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads where a member's team is, and decides whether the member may join it (SP-23, SP-25). A call
@@ -45,7 +43,6 @@ import org.slf4j.LoggerFactory;
  */
 record TeamFinder(ScopeContext context, String agent, List<String> phases, Set<String> list) {
 
-  private static final Logger LOG = LoggerFactory.getLogger(LoggerNames.PHASES);
   private static final String OTHER_MEMBERS = "the team was restarted with other members";
 
   /**
@@ -64,7 +61,7 @@ record TeamFinder(ScopeContext context, String agent, List<String> phases, Set<S
     PhaseMarks.add(context.store(), phases.stream().map(context::point).toList());
     Found found = find();
     if (found.team().isStrangerTo(list)) {
-      takeOver(found.team());
+      refuseIfInUse(found.team());
     }
     return abortLeftOver(found);
   }
@@ -195,27 +192,36 @@ record TeamFinder(ScopeContext context, String agent, List<String> phases, Set<S
         : PhaseResults.find(context.store(), context.point(phase), count.completed());
   }
 
-  /** The names of the phases identify a team, so one whose members were all renamed continues. */
-  private void takeOver(Team others) {
+  /**
+   * Refuses the phases of a team with entirely different members, whose round and payloads this
+   * team would inherit. A team that has stopped before it completed a phase has left neither.
+   */
+  private void refuseIfInUse(Team others) {
     List<String> running = others.members().stream().filter(it -> running(it).isPresent()).toList();
-    String wayOut = "give each team its own names for the phases, or its own " + scopeToUse();
-    if (!running.isEmpty()) {
-      throw new AgentSyncException(
-          "Agent \"%s\" cannot join the phases %s, because the team of %s uses them, and %s still running. To run both teams, %s. To replace that team, stop all of its members first. The store is %s."
-              .formatted(
-                  agent,
-                  Phrases.some(phases),
-                  Phrases.some(others.members()),
-                  Phrases.list(NameOrder.sorted(running), "is", "are"),
-                  wayOut,
-                  context.location()));
+    boolean hasProgress = !others.position().equals(PhasePosition.FIRST);
+    if (running.isEmpty() && !hasProgress) {
+      return;
     }
-    LOG.warn(
-        "Agent {} is taking over the position of the team of {}, which is at {}. If you have not just renamed the members, stop this team, and {}.",
-        agent,
-        Phrases.some(others.members()),
-        context.scope().inLog(others.toString()),
-        wayOut);
+    boolean inRun = context.scope().run().isPresent() && !context.scope().isJob();
+    String state =
+        running.isEmpty()
+            ? "has stopped at " + others
+            : Phrases.list(NameOrder.sorted(running), "is", "are") + " still running";
+    String replace =
+        hasProgress
+            ? "To continue that team's work, replace its members in two steps: complete a phase with the new members and %s, all with that list, and then restart with only the new members."
+                .formatted(NameOrder.sorted(others.members()).get(0))
+            : "To replace that team, stop all of its members first.";
+    throw new AgentSyncException(
+        "Agent \"%s\" cannot join the phases %s, because the team of %s uses them, and %s. To start a separate team, give it a new %s, or other names for the phases. %s The store is %s."
+            .formatted(
+                agent,
+                Phrases.some(phases),
+                Phrases.some(others.members()),
+                state,
+                inRun ? scopeToUse() : "job ID",
+                replace,
+                context.location()));
   }
 
   /**
