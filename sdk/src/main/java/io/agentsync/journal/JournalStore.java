@@ -450,7 +450,7 @@ public interface JournalStore extends AutoCloseable {
 
   /**
    * Checks whether a session is alive. The result is {@link Life#UNKNOWN} unless the engine has
-   * proof, and the check never affects the session.
+   * proof, and the check never affects the session. It may wait a few seconds for that proof.
    */
   Life probe(String session);
 

@@ -3,6 +3,7 @@ package io.agentsync.internal.directory;
 import io.agentsync.internal.engine.SessionDescription;
 import io.agentsync.internal.machine.FileSemantics;
 import io.agentsync.internal.machine.Machine;
+import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.journal.NoteRules;
@@ -11,7 +12,6 @@ import io.agentsync.journal.Space;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -37,14 +37,14 @@ final class DirectorySession implements Session {
   private final SessionDescription properties;
   private final HeartbeatFile notes;
   private final ReentrantLock guard = new ReentrantLock();
-  private FileChannel lock;
+  private LivenessLock lock;
   private Object lockKey;
   private boolean over;
   private long checkedVersion;
   private volatile Runnable onRestored = () -> {};
 
   private DirectorySession(
-      String id, SessionFiles files, SessionDescription properties, FileChannel lock) {
+      String id, SessionFiles files, SessionDescription properties, LivenessLock lock) {
     this.id = id;
     this.files = files;
     this.properties = properties;
@@ -59,13 +59,15 @@ final class DirectorySession implements Session {
   static DirectorySession open(SessionFiles files, Moment began) {
     String id = Long.toUnsignedString(Machine.random() | Long.MIN_VALUE, 36);
     SessionDescription properties =
-        SessionDescription.ofThisProcess(began).with(SessionFiles.KERNEL, files.boot());
+        SessionDescription.ofThisProcess(began)
+            .with(SessionFiles.KERNEL, files.boot())
+            .with(SessionFiles.PROCESS, ProcessTable.identity());
     Path unpublished = files.unpublishedLock(id);
-    FileChannel lock = LivenessLock.take(unpublished);
-    LivenessLock.remember(id, lock);
+    LivenessLock lock = LivenessLock.take(unpublished, files.lock(id));
     DirectorySession session = new DirectorySession(id, files, properties, lock);
     boolean published = false;
     try {
+      lock.keepFor(id);
       files.write(id, properties);
       move(unpublished, files.lock(id));
       published = true;
@@ -150,14 +152,14 @@ final class DirectorySession implements Session {
   /** Takes the new lock before it closes the old one, so that the session never seems dead. */
   private void restoreLock() {
     Path replacement = files.replacementLock(id);
-    FileChannel taken = LivenessLock.take(replacement);
+    LivenessLock taken = LivenessLock.take(replacement, files.lock(id));
     Object key = StateFiles.key(replacement).orElseThrow();
-    LivenessLock.remember(id, taken);
-    FileChannel before = lock;
+    LivenessLock before = lock;
     lock = taken;
     lockKey = key;
     try {
-      close(before);
+      before.release();
+      taken.keepFor(id);
       move(replacement, files.lock(id));
       if (FileSemantics.ofPlatform().reusesCreationTimes()) {
         // The key is the creation time there, which the file has just inherited with its name.
@@ -213,15 +215,7 @@ final class DirectorySession implements Session {
     try {
       notes.close();
     } finally {
-      close(lock);
-    }
-  }
-
-  private void close(FileChannel channel) {
-    try {
-      channel.close();
-    } catch (IOException e) {
-      throw FileErrors.of(files.lock(id), "cannot be closed", e);
+      lock.release();
     }
   }
 

@@ -15,6 +15,7 @@ import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Notifier;
 import io.agentsync.journal.PrunedHistory;
 import io.agentsync.journal.RunVersion;
+import io.agentsync.journal.SessionState;
 import io.agentsync.journal.Space;
 import io.agentsync.journal.StoreCheckup;
 import io.agentsync.model.Check;
@@ -36,6 +37,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -550,12 +552,24 @@ final class DirectoryStore
 
   @Override
   public List<SessionInfo> sessions() {
-    return sessions.list();
+    return sessions.list(id -> true);
+  }
+
+  /** Probes only the given sessions, since a probe may have to wait. */
+  @Override
+  public Map<String, SessionState> readSessions(Set<String> ids) {
+    Map<String, SessionState> found = new HashMap<>();
+    if (!ids.isEmpty()) {
+      for (SessionInfo info : sessions.list(ids::contains)) {
+        found.put(info.id(), new SessionState(info, notes(info.id())));
+      }
+    }
+    return found;
   }
 
   @Override
   public Life probe(String session) {
-    return LivenessLock.probe(sessions, session);
+    return sessions.probe(session);
   }
 
   @Override

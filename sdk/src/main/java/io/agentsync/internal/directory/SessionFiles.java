@@ -1,6 +1,7 @@
 package io.agentsync.internal.directory;
 
 import io.agentsync.internal.engine.SessionDescription;
+import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.model.StoreException;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
@@ -25,6 +27,9 @@ record SessionFiles(Path directory, Optional<String> boot) {
 
   /** The property with the boot ID at the beginning of a session. */
   static final String KERNEL = "kernel";
+
+  /** The property with the {@link ProcessTable#identity} of a session's process. */
+  static final String PROCESS = "process";
 
   static final int MAX_DESCRIPTION_BYTES = 64 * 1024;
 
@@ -112,8 +117,9 @@ record SessionFiles(Path directory, Optional<String> boot) {
     return StateFiles.requireDirectory(directory);
   }
 
-  List<SessionInfo> list() {
-    return ids().stream().flatMap(id -> info(id).stream()).toList();
+  List<SessionInfo> list(Predicate<String> wanted) {
+    long asked = System.currentTimeMillis();
+    return ids().stream().filter(wanted).flatMap(id -> info(id, asked).stream()).toList();
   }
 
   List<byte[]> readNotes(String id) {
@@ -124,9 +130,13 @@ record SessionFiles(Path directory, Optional<String> boot) {
     return isId(id) ? HeartbeatFile.read(notes(id), slots) : List.of();
   }
 
+  Life probe(String id) {
+    return LivenessProbe.probe(this, id, System.currentTimeMillis());
+  }
+
   /** Deletes the files of a session if it is dead. */
   void delete(String id, Path socket) {
-    if (LivenessLock.probe(this, id) != Life.DEAD) {
+    if (probe(id) != Life.DEAD) {
       return;
     }
     if (OwnFiles.isSocket(socket, directory)) {
@@ -139,13 +149,18 @@ record SessionFiles(Path directory, Optional<String> boot) {
         .forEach(StateFiles::delete);
   }
 
-  private Optional<SessionInfo> info(String id) {
-    Life life = readOr(Life.UNKNOWN, id, () -> LivenessLock.probe(this, id));
-    SessionDescription properties = readOr(SessionDescription.NONE, id, () -> read(properties(id)));
+  private Optional<SessionInfo> info(String id, long asked) {
+    Life life = readOr(Life.UNKNOWN, id, () -> LivenessProbe.probe(this, id, asked));
+    SessionDescription properties = description(id);
     if (life == Life.UNKNOWN ? areDeleted(id) : life == Life.DEAD && !hasOwnFile(id)) {
       return Optional.empty();
     }
     return Optional.of(properties.info(id, life));
+  }
+
+  /** Returns the description of a session; one that cannot be read says nothing. */
+  SessionDescription description(String id) {
+    return readOr(SessionDescription.NONE, id, () -> read(properties(id)));
   }
 
   private static <T> T readOr(T unreadable, String id, Supplier<T> read) {

@@ -10,7 +10,8 @@
  *   <li><b>Waking a waiting process.</b> {@code SocketNotifier} sends the journal's name to the
  *       other session's socket, and that process reads the journal.
  *   <li><b>Detecting a death.</b> When a process dies, the kernel releases its {@code
- *       LivenessLock}.
+ *       LivenessLock}. A {@code LivenessProbe} makes sure that the process has not merely dropped
+ *       it.
  *   <li><b>Heartbeats.</b> Each session writes them to its own {@code HeartbeatFile}.
  *   <li><b>Archiving.</b> {@code JournalArchive} moves a finished journal into the history.
  *   <li><b>A full disk.</b> The append fails with a {@link io.agentsync.model.StoreException} and

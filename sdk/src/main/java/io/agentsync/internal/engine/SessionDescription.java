@@ -47,11 +47,14 @@ public record SessionDescription(
     return new SessionDescription(began, Optional.of(at), holder, more);
   }
 
-  /** Returns the same with the one property that an engine adds, if that has a value. */
+  /** Returns the same with a property that an engine adds, if that has a value. */
   public SessionDescription with(String name, Optional<String> value) {
-    return value.isEmpty()
-        ? this
-        : new SessionDescription(began, ended, holder, Map.of(name, value.get()));
+    if (value.isEmpty()) {
+      return this;
+    }
+    Map<String, String> all = new HashMap<>(more);
+    all.put(name, value.get());
+    return new SessionDescription(began, ended, holder, all);
   }
 
   public Optional<String> get(String name) {

@@ -29,8 +29,11 @@ public final class ProcessTable {
   /** Windows remembers the ID of a parent that has ended, so reused IDs can form a cycle. */
   private static final int MOST_ANCESTORS = 256;
 
-  /** This process and its ancestors at startup. No other process can become an ancestor later. */
-  private static final Set<Long> ABOVE = above().collect(Collectors.toSet());
+  /** Not read until it is needed, because every session asks for its own {@link #identity}. */
+  private static final class Ancestors {
+    /** This process and its ancestors. No other process can become an ancestor later. */
+    static final Set<Long> IDS = above().collect(Collectors.toSet());
+  }
 
   private ProcessTable() {}
 
@@ -73,6 +76,11 @@ public final class ProcessTable {
     return pidIf(ProcessLife.GONE, identity).isPresent();
   }
 
+  /** Unlike {@link #running}, this includes this process and its ancestors. */
+  public static boolean isRunning(String identity) {
+    return running(identity).isPresent() || pidIf(ProcessLife.OWN, identity).isPresent();
+  }
+
   /** Returns the ID of the process of an {@link #identity}, if it is running on this machine. */
   public static OptionalLong running(String identity) {
     return pidIf(ProcessLife.RUNNING, identity);
@@ -110,7 +118,9 @@ public final class ProcessTable {
   private static ProcessLife life(long pid, long started) {
     ProcessLife life = SOURCE.life(pid, started);
     boolean own =
-        life == ProcessLife.RUNNING && ABOVE.contains(pid) && above().anyMatch(it -> it == pid);
+        life == ProcessLife.RUNNING
+            && Ancestors.IDS.contains(pid)
+            && above().anyMatch(it -> it == pid);
     return own ? ProcessLife.OWN : life;
   }
 

@@ -42,6 +42,18 @@ public final class Threads {
     return ExitHook.outlivingProgram(asDaemon(new Thread(outermostGroup(), work, name, 0, false)));
   }
 
+  /**
+   * Like {@link #daemon}, for a thread that has to run even while the library is idle. It is in the
+   * JVM's own group, where no launcher interrupts it and waits for it.
+   */
+  public static Thread systemDaemon(String name, Runnable work) {
+    ThreadGroup outermost = outermostGroup();
+    ThreadGroup system = outermost.getParent() == null ? outermost : outermost.getParent();
+    Thread thread = new Thread(system, work, name, 0, false);
+    thread.setContextClassLoader(Threads.class.getClassLoader());
+    return ExitHook.outlivingProgram(asDaemon(thread));
+  }
+
   /** Returns the calling thread's group, or its ancestor below the JVM's own: usually "main". */
   static ThreadGroup outermostGroup() {
     ThreadGroup group = Thread.currentThread().getThreadGroup();

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -205,7 +206,8 @@ class SessionFilesTest {
 
   private void make(String id, Map<String, String> files) throws IOException {
     for (Map.Entry<String, String> file : files.entrySet()) {
-      Files.writeString(sessions.resolve(id + file.getKey()), file.getValue());
+      Path made = Files.writeString(sessions.resolve(id + file.getKey()), file.getValue());
+      Files.setLastModifiedTime(made, FileTime.from(Instant.now().minusSeconds(60)));
     }
   }
 
