@@ -16,6 +16,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -213,7 +214,12 @@ class ReleasedStoreTest {
   private Path copy(Path source) throws IOException {
     try (Stream<Path> files = Files.walk(source)) {
       for (Path file : files.toList()) {
-        Files.copy(file, directory.resolve("store").resolve(source.relativize(file).toString()));
+        Path copy = directory.resolve("store").resolve(source.relativize(file).toString());
+        Files.copy(file, copy);
+        if (copy.toString().endsWith(".lock")) {
+          // A new lock file would look as if it had just been renewed.
+          Files.setLastModifiedTime(copy, FileTime.fromMillis(System.currentTimeMillis() - 60_000));
+        }
       }
     }
     return directory.resolve("store");

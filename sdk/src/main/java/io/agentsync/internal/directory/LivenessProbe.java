@@ -2,6 +2,7 @@ package io.agentsync.internal.directory;
 
 import io.agentsync.internal.engine.SessionDescription;
 import io.agentsync.internal.machine.FileSemantics;
+import io.agentsync.internal.machine.Machine;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalStore.Life;
@@ -78,7 +79,7 @@ final class LivenessProbe {
         continue;
       }
       long renewed = date.get();
-      life = renewed == LivenessLock.RELEASED ? Life.DEAD : lifeOfProcess(files.description(id));
+      life = renewed == LivenessLock.RELEASED ? Life.DEAD : lifeOfProcess(files, id);
       if (life != Life.UNKNOWN) {
         return life;
       }
@@ -136,7 +137,13 @@ final class LivenessProbe {
   }
 
   /** Judges a session whose lock is free; {@link Life#UNKNOWN} if its process cannot be seen. */
-  private static Life lifeOfProcess(SessionDescription properties) {
+  private static Life lifeOfProcess(SessionFiles files, String id) {
+    SessionDescription properties = files.description(id);
+    // Under another host name, the boot ID may belong to a container that is still running.
+    if (isOfOtherBoot(files, properties)
+        && properties.holder().filter(it -> it.host().equals(Machine.hostName())).isPresent()) {
+      return Life.DEAD;
+    }
     Optional<String> process = properties.get(SessionFiles.PROCESS);
     // This process knows which sessions it still has.
     if (properties.ended().isPresent()
@@ -157,12 +164,14 @@ final class LivenessProbe {
       return Life.DEAD;
     }
     SessionDescription properties = SessionFiles.read(files.properties(id));
-    Optional<String> boot = files.boot();
-    boolean earlierBoot =
-        boot.isPresent()
-            && properties.get(SessionFiles.KERNEL).isPresent()
-            && !boot.equals(properties.get(SessionFiles.KERNEL));
-    return properties.ended().isPresent() || earlierBoot ? Life.DEAD : Life.UNKNOWN;
+    return properties.ended().isPresent() || isOfOtherBoot(files, properties)
+        ? Life.DEAD
+        : Life.UNKNOWN;
+  }
+
+  private static boolean isOfOtherBoot(SessionFiles files, SessionDescription properties) {
+    Optional<String> boot = properties.get(SessionFiles.KERNEL);
+    return files.boot().isPresent() && boot.isPresent() && !boot.equals(files.boot());
   }
 
   /**

@@ -2,6 +2,7 @@ package io.agentsync.internal.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.machine.Machine;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Life;
@@ -126,8 +127,15 @@ class LivenessProbeTest {
     assertThat(store.probe("a")).isEqualTo(Life.DEAD);
   }
 
+  @Test
+  void r02_aSessionOfAnEarlierBootIsDeadImmediately() throws IOException {
+    freeLock("a", ELSEWHERE + "kernel=boot-1\nhost=" + Machine.hostName() + "\n", 0);
+
+    assertThat(timeToProveDead(() -> store.probe("a"))).isLessThan(GRACE);
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {ELSEWHERE, ""})
+  @ValueSource(strings = {ELSEWHERE, "", "kernel=own-boot\nhost=a-container\n"})
   void r02_aFreeLockOfAnUnseenProcessIsProofAfterTwoSeconds(String process) throws IOException {
     freeLock("a", process, 0);
 
@@ -282,6 +290,7 @@ class LivenessProbeTest {
   }
 
   private static JournalStore storeIn(Path directory) {
-    return new DirectoryStore(new DirectoryLayout(directory), Durability.PROCESS, Optional.empty());
+    return new DirectoryStore(
+        new DirectoryLayout(directory), Durability.PROCESS, Optional.of("boot-2"));
   }
 }
