@@ -5,6 +5,7 @@ import static io.agentsync.internal.session.worker.Admission.Simple.RETRY;
 
 import io.agentsync.internal.diagnosis.text.HeldCall;
 import io.agentsync.internal.follow.JournalFollower;
+import io.agentsync.internal.follow.PhaseMarks;
 import io.agentsync.internal.session.context.ClockInquiries;
 import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.internal.session.watch.WaiterProbe;
@@ -19,6 +20,7 @@ import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentConflictException;
@@ -217,7 +219,11 @@ final class WaiterGate {
         probe.ask(waiters.generation(), asked, now);
       }
       probe.check(waiters, agent, probe.asks() ? List.of() : namesakes, now);
-      dead.addAll(probe.takeDead(waiters));
+      List<Arrive> found = probe.takeDead(waiters);
+      // In the first format of phases, only a mark shows that their arrivals last.
+      if (!found.isEmpty() && !PhaseMarks.contains(StoreView.of(context.store()), name)) {
+        dead.addAll(found);
+      }
     }
     return !dead.isEmpty();
   }
