@@ -90,8 +90,6 @@ public record DeadWaiters(Barrier generation, String own) {
 
   /** Returns the namesake whose status and payload count in place of an agent's own. */
   public Optional<Arrive> overriding(String agent) {
-    return generation.hasRepeatedArrivals()
-        ? generation.arrivalOf(agent).filter(this::isOfAnother)
-        : Optional.empty();
+    return generation.arrivalOf(agent).filter(this::isOfAnother);
   }
 }

@@ -99,7 +99,8 @@ final class WaiterGate {
       if (result.outcome() == SyncOutcome.MISMATCH) {
         return beforeActing(call, point, now);
       }
-      return result.success() && !result.late() ? afterSuccess(request, result, point) : PASS;
+      // A call that has lost the race to arrive gets the outcome as a latecomer.
+      return result.success() && call.claim() != null ? afterSuccess(request, result, point) : PASS;
     }
     return call.operation() instanceof ConfirmArrival confirm
         ? afterArriving(confirm.arrival(), point)
@@ -123,7 +124,7 @@ final class WaiterGate {
   private Admission afterSuccess(JoinRequest request, SyncResult result, SyncPoint point) {
     DeadWaiters waiters = waitersIn(point.generation(result.generation()));
     Arrive other = waiters == null ? null : waiters.overriding(request.agent()).orElse(null);
-    return other == null ? PASS : refusal(other);
+    return other == null || unproven.contains(other.op()) ? PASS : refusal(other);
   }
 
   private Admission refusal(Arrive other) {
