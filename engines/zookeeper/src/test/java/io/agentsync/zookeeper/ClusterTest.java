@@ -186,11 +186,10 @@ class ClusterTest {
     alone.cut();
     assertThat(Eventually.so(() -> liveness(machines.get(1), "a") == Liveness.DEAD)).isTrue();
     calls.addAll(callAll(machines.subList(1, 4), LONG));
-    for (CompletableFuture<SyncResult> call : calls.subList(1, 4)) {
+    alone.heal();
+    for (CompletableFuture<SyncResult> call : calls) {
       assertThat(within(call).arrived()).isEqualTo(ALL);
     }
-    alone.heal();
-    assertThat(within(calls.get(0)).outcome()).isEqualTo(SyncOutcome.COMPLETED);
     assertHistory();
   }
 

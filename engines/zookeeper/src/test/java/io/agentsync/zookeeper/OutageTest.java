@@ -69,6 +69,7 @@ class OutageTest {
     proxy.cut();
     assertThat(Eventually.so(() -> liveness("a") == Liveness.DEAD)).isTrue();
     proxy.heal();
+    assertThat(Eventually.so(() -> liveness("a") == Liveness.ALIVE)).isTrue();
     CompletableFuture<SyncResult> elsewhere = other.joinOrCreateSyncPoint("p", "b", BOTH);
 
     assertThat(within(elsewhere, 20).arrived()).containsExactlyInAnyOrder("a", "b");
