@@ -52,7 +52,8 @@ public record AgentCall(String process, String agent, long begunNanos, Optional<
 
     /** Returns whether the outcome belongs to a generation, and not only to this call. */
     boolean aboutGeneration() {
-      return outcome != SyncOutcome.WITHDRAWN && outcome != SyncOutcome.MISMATCH;
+      // A generation cannot time out without arrivals, but a call that is held back can (SP-26).
+      return outcome.ofGeneration() && !(outcome == SyncOutcome.TIMED_OUT && arrived.isEmpty());
     }
 
     boolean sameEnd(Result other) {
