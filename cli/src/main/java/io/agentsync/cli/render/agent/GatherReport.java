@@ -343,7 +343,7 @@ public record GatherReport(
   @Override
   public JsonFields json() {
     return outcome
-        .outcomeFields(success)
+        .outcomeFields(success, outcome.lastEnded())
         .all(GatherFields.outcome(outcome.payloads(), status.failures(), status))
         .all(ErrorDetails.json(details))
         .put("warnings", warnings)

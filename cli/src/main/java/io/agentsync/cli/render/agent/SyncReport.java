@@ -217,10 +217,14 @@ public record SyncReport(
   /** Returns the last generation that has ended: the agent's next call comes after it. */
   public long after() {
     // A call that was held back has failed on its own, without arriving.
-    boolean held = participated() && !canceled && !success() && !arrived.contains(agent.get());
-    return outcome.filter(SyncOutcome::ofGeneration).isPresent() && !held
-        ? generation
-        : generation - 1;
+    boolean held =
+        participated() && !late && !canceled && !success() && !arrived.contains(agent.get());
+    return held ? generation - 1 : lastEnded();
+  }
+
+  /** Returns the same for a gather, whose lead is never held back, and is not among the arrived. */
+  long lastEnded() {
+    return outcome.filter(SyncOutcome::ofGeneration).isPresent() ? generation : generation - 1;
   }
 
   /** Returns the job or run, as a part of the heading. */
@@ -292,7 +296,7 @@ public record SyncReport(
 
   @Override
   public JsonFields json() {
-    JsonFields fields = outcomeFields(success()).all(jobFields());
+    JsonFields fields = outcomeFields(success(), after()).all(jobFields());
     return round.isPresent() ? fields.put("round", round) : fields;
   }
 
@@ -303,7 +307,7 @@ public record SyncReport(
         : new JsonFields();
   }
 
-  JsonFields outcomeFields(boolean success) {
+  JsonFields outcomeFields(boolean success, long after) {
     return JsonFields.ofStore(store)
         .put("syncId", syncId)
         .put("agent", agent)
@@ -320,7 +324,7 @@ public record SyncReport(
         .put("run", scope.run())
         .put("actor", actor)
         .time("deadline", deadline)
-        .put("after", after())
+        .put("after", after)
         .put("cause", cause.map(CauseLines::json));
   }
 
