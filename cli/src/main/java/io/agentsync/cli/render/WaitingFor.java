@@ -102,7 +102,8 @@ public final class WaitingFor {
   }
 
   /**
-   * Returns whether an agent is waiting at a sync point. The arrivals of dead agents stay there.
+   * Returns whether an agent is waiting at a sync point. A dead agent's arrival stays there until
+   * another process withdraws it.
    */
   public boolean hasWaitingAgents(WaitStatus point) {
     Set<String> diedHere = diedAt.getOrDefault(point.name(), Set.of());

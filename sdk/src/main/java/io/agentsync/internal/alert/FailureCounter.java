@@ -1,5 +1,7 @@
 package io.agentsync.internal.alert;
 
+import static io.agentsync.model.CauseKind.DIED_WAITING;
+
 import io.agentsync.internal.alert.Memory.Failure;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.AgentTrouble;
@@ -55,6 +57,9 @@ final class FailureCounter {
       incident.marks().forEach(this::count);
     } else if (incident.endedAt().isPresent() || incident.problem().severity() == Severity.ERROR) {
       incident.marks().forEach(it -> add(it, false, incident.blamed()));
+    } else if (incident.problem().cause().filter(it -> it.kind() == DIED_WAITING).isPresent()) {
+      // The withdrawal of that arrival, as by the next night's run, is no news (SP-26).
+      incident.marks().forEach(it -> add(it, false, incident.problem().agents()));
     }
     return novelty;
   }

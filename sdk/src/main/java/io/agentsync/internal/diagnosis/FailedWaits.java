@@ -41,6 +41,7 @@ import io.agentsync.model.report.CauseWords;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
+import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -274,8 +275,14 @@ public final class FailedWaits {
         .withWithdrawalsFrom(withdrawn);
   }
 
-  /** Explains a declared generation that is ready again because {@code executeAll} has failed. */
+  /**
+   * Explains a declared generation that is ready again, because {@code executeAll} has failed or
+   * its last waiting agent has died.
+   */
   public static Optional<Explanation> ofReadyAgain(String syncId, Scope scope, Generation ready) {
+    if (ready instanceof Barrier barrier && barrier.open() && barrier.hasDiedOut()) {
+      return Optional.of(afterDeaths(syncId, scope, barrier));
+    }
     FailedCall call = ready.failedCall().orElse(null);
     if (call == null || ready.state() != SyncState.READY) {
       return Optional.empty();
@@ -287,6 +294,21 @@ public final class FailedWaits {
     return Optional.of(
         cause(text, root.agents(), call.agents(), syncId, Optional.of(at))
             .withWithdrawalsFrom(Set.of(syncId)));
+  }
+
+  private static Explanation afterDeaths(String syncId, Scope scope, Barrier ready) {
+    RootCause root = JournalCauses.ofDeaths(syncId, ready);
+    Instant at = ready.departures().get(ready.departures().size() - 1).withdrawal().at().wall();
+    CauseText text =
+        new CauseText(root, Severity.ERROR, scope, at, CauseText.Occasion.ENDED_BARRIER);
+    Explanation own = cause(text, root.agents(), Set.of(), syncId, Optional.of(at));
+    // No cleanup removes a generation that is ready.
+    Advice abort =
+        new Advice(
+            "If the team is not coming back, abort the generation:",
+            new Action.Abort(new Action.Target(WaitKind.BARRIER, scope, syncId, ready.number())));
+    return Explanation.of(
+        own.cause(), own.words(), scope, List.of(text.advice(), abort), own.key());
   }
 
   /** Explains a timeout from its journal alone, when there was no time to read anything else. */

@@ -209,7 +209,7 @@ final class Remarks {
         Set.of());
   }
 
-  /** Everyone has left without giving up, as when a new start withdraws the old arrivals. */
+  /** Everyone has left without giving up, as when the last waiting agent has died (SP-26). */
   private static @Nullable Remark withdrawn(Facts facts) {
     SyncStatus status = facts.status();
     if (status.state() != SyncState.ERROR

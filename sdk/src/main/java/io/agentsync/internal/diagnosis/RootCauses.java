@@ -642,7 +642,7 @@ public final class RootCauses {
     return new Wait(wait.syncId(), alive, wait.missing());
   }
 
-  /** Leaves out the dead, who are not waiting, although their arrivals at a barrier still count. */
+  /** Leaves out the dead, who are not waiting, although their arrivals are still in the journal. */
   private Set<String> blockedBy(WaitRoot where) {
     Set<String> blocked = new TreeSet<>(where.blocked());
     where.syncIds().stream().map(this::point).forEach(it -> blocked.removeAll(it.diedWaiting()));

@@ -3,6 +3,8 @@ package io.agentsync.internal.evidence;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Death;
+import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
@@ -273,7 +275,10 @@ final class CauseSearch {
 
   /** A cause that names another sync point rests on where its agent was seen last. */
   private static boolean isSelfContained(RootCause cause) {
-    return cause.is(Trait.SELF_CONTAINED) && cause.reason().sign().point().isEmpty();
+    LastSign sign = cause.reason().sign();
+    // The registry proves such a death, wherever the agent was waiting.
+    boolean registered = cause.reason() instanceof Death && sign.process().isPresent();
+    return cause.is(Trait.SELF_CONTAINED) && (registered || sign.point().isEmpty());
   }
 
   private static boolean isPast(Optional<Instant> end, Moment now) {

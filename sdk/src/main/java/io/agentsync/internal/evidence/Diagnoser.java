@@ -180,17 +180,8 @@ public final class Diagnoser {
 
   /** Finds the causes at the sync points that are open or damaged. */
   public RootCauses ofOpenWaits() {
-    return ofOpenWaits(any -> true);
-  }
-
-  /** Does the same for some of those sync points. */
-  RootCauses ofOpenWaits(Predicate<Subject> some) {
     return new RootCauses(
-        subjects.stream()
-            .filter(Diagnoser::isOpenOrDamaged)
-            .filter(some)
-            .map(it -> facts(it, false))
-            .toList(),
+        subjects.stream().filter(Diagnoser::isOpenOrDamaged).map(it -> facts(it, false)).toList(),
         lastSeenIndex(),
         Instant.MAX);
   }

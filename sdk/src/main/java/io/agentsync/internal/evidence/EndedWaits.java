@@ -56,14 +56,20 @@ final class EndedWaits {
 
   /** No cleanup removes a generation that is ready, so its failure lasts as long as its agent's. */
   static Optional<Explanation> stillFailed(Subject subject, AgentFacts agents) {
-    return readyAgain(subject).filter(it -> isStillFailed(it.cause(), agents));
+    boolean diedOut = subject.newest().filter(Generation::hasDiedOut).isPresent();
+    return readyAgain(subject).filter(it -> isStillFailed(it.cause(), agents, diedOut));
   }
 
-  private static boolean isStillFailed(Cause failure, AgentFacts agents) {
+  /** Only the journal shows the death of an agent that is not registered. */
+  private static boolean isStillFailed(Cause failure, AgentFacts agents, boolean diedOut) {
     Instant at = failure.since().orElseThrow();
     return failure.agents().stream()
-        .flatMap(it -> agents.agent(it).stream())
-        .anyMatch(it -> Facts.hasFailed(it) && !Present.hasStartedSince(at, it));
+        .anyMatch(
+            id ->
+                agents
+                    .agent(id)
+                    .map(it -> Facts.hasFailed(it) && !Present.hasStartedSince(at, it))
+                    .orElse(diedOut));
   }
 
   private static Optional<Explanation> readyAgain(Subject subject) {

@@ -7,7 +7,6 @@
  *       RelatedSyncPoints} (other sync points) and {@code AgentFacts} (the registry).
  *   <li>{@code EndedWaits} explains the waits that have failed.
  *   <li>{@code Hindsight} and {@code EarlierRegistry} reconstruct a cause that was not stored.
- *   <li>{@code DeadArrivals} finds the dead agents that fill a minimum or a quorum.
  *   <li>{@code WaitEvidence} confirms an alarm before it is reported.
  *   <li>{@code WaitExplainer} does all of this in the background for a process that is waiting. It
  *       schedules a {@code CauseSearch}, and {@code ExplainerCache} remembers the other sync points

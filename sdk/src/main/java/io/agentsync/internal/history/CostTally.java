@@ -59,7 +59,7 @@ public final class CostTally {
     ScopedName name = heading.name();
     Point point = points.computeIfAbsent(name.scope().shortName(name.id()), any -> new Point());
     boolean inPeriod = heading.ended().filter(since::isAfter).isEmpty();
-    boolean hasLength = heading.close() != Close.OPEN && heading.close() != Close.SUPERSEDED;
+    boolean hasLength = heading.close() != Close.OPEN && heading.close() != Close.DIED_OUT;
     if (hasLength) {
       (inPeriod ? point.lengths : point.beforePeriod).add(heading.length());
     }

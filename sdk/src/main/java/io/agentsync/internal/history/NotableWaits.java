@@ -19,7 +19,7 @@ public final class NotableWaits {
 
   private NotableWaits() {}
 
-  /** Returns whether a generation has failed. Giving up is no failure, and neither is a restart. */
+  /** Returns whether a generation has failed. It has not if its waiters gave up or died. */
   public static boolean hasFailed(Generation generation) {
     return generation.state() == SyncState.ERROR
         && !generation.hasDiedOut()

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>An agent waits from its arrival until its withdrawal or the end, and not beyond a deadline.
  *       A member of a team also waits between two attempts at a phase. Two calls count once.
- *   <li>A waiter that was killed waits until its last sign of life, although its arrival stays.
+ *   <li>A waiter that was killed waits until its last sign of life. Its death has no time, so it is
+ *       missing only from the moment at which another process withdraws its arrival (SP-26).
  *   <li>A required agent is missing unless it has an arrival or has been excused. If a quorum was
  *       met, only the agents that did arrive were missing.
  *   <li>If a failure has roots, they share the time of all other agents instead. Their own time is
@@ -50,8 +51,8 @@ public final class WaitCharges {
   /**
    * An arrival that its caller has not withdrawn, so that its process may have been killed.
    *
-   * @param replaced whether another process has arrived under its name in this wait
-   * @param superseded whether a new start has withdrawn it as a killed start's arrival (SP-26)
+   * @param replaced whether it was found dead, or another process has arrived under its name
+   * @param foundDead whether another process has withdrawn it, because its own had died (SP-26)
    * @param length how long it has waited, if it was not killed
    */
   public record Waiter(
@@ -59,7 +60,7 @@ public final class WaitCharges {
       String session,
       Moment arrived,
       boolean replaced,
-      boolean superseded,
+      boolean foundDead,
       Duration length) {
 
     /** Returns whether a sign of life shows that it has waited to the end. */
@@ -122,7 +123,7 @@ public final class WaitCharges {
       boolean retries,
       boolean gaveUp,
       boolean sentAway,
-      boolean superseded) {}
+      boolean foundDead) {}
 
   private final Moment origin;
   private final List<Change> changes = new ArrayList<>();
@@ -254,11 +255,11 @@ public final class WaitCharges {
       } else if (call.gaveUp) {
         add(call.agent, State.WAITING, call.from, until);
       } else if (until > call.from) {
-        boolean replaced = call.superseded || (next != null && !continues);
+        boolean replaced = call.foundDead || (next != null && !continues);
         Duration length = Duration.ofNanos(until - call.from);
         waiters.add(
             new Waiter(
-                call.agent, call.session.get(), call.arrived, replaced, call.superseded, length));
+                call.agent, call.session.get(), call.arrived, replaced, call.foundDead, length));
       }
       began = Optional.of(call.arrived);
     }

@@ -206,7 +206,7 @@ final class ChargeCollector {
     } else if (NotableWaits.hasFailed(last)) {
       return Close.FAILED;
     } else if (!last.completed()) {
-      return last.hasDiedOut() ? Close.SUPERSEDED : Close.GIVEN_UP;
+      return last.hasDiedOut() ? Close.DIED_OUT : Close.GIVEN_UP;
     } else if (!repaired) {
       return Close.PASSED;
     }

@@ -91,7 +91,9 @@ final class FailureCollector {
     Diagnoser diagnoser = null;
     for (int i = generations.size() - next.generations().size(); i < generations.size(); i++) {
       Generation ended = generations.get(i);
-      if (ended.state() != SyncState.ERROR || jobs.standingOf(name, ended).calledOff()) {
+      if (ended.state() != SyncState.ERROR
+          || ended.hasDiedOut()
+          || jobs.standingOf(name, ended).calledOff()) {
         continue;
       }
       Optional<Failure> failure =

@@ -368,7 +368,7 @@ public final class StatisticsCollector {
       latest = null;
     }
 
-    /** The next generation takes the place of one that a restart has ended (SP-26). */
+    /** The next generation takes the place of one whose waiters have all died (SP-26). */
     private boolean counts(Generation generation) {
       return !generation.hasDiedOut() || generation.open();
     }

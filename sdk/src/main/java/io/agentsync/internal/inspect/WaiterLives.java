@@ -25,8 +25,8 @@ import java.util.function.Function;
 
 /**
  * Finds out which waiters were killed, and when they were last known to be alive. The proof is a
- * dead session, another process in the waiter's place, or a death in the registry. The signs of
- * life are the session's later records, and the heartbeats of its agent.
+ * dead session, a withdrawal as dead, another process in the waiter's place, or a death in the
+ * registry. The signs of life are the session's later records, and the heartbeats of its agent.
  *
  * <p>This class is not thread-safe.
  */
@@ -151,7 +151,7 @@ final class WaiterLives {
     boolean isBack =
         waiter.replaced() || (restart != null && restart.isBefore(arrived.plus(waiter.length())));
     Duration silence = waiter.length().minus(waiter.arrived().elapsedUntil(last));
-    return waiter.superseded()
+    return waiter.foundDead()
         || dead.filter(it -> it.ended().isPresent() || isOneCall(waiter)).isPresent()
         || (isBack && (inRegistry || dead.isPresent()))
         // The heartbeats of an agent are on record as long as its session is.

@@ -28,8 +28,8 @@ public record ChargedWait(Heading heading, Map<String, Duration> charges, Durati
     REPAIRED,
     FAILED,
     GIVEN_UP,
-    /** A new start of the team has withdrawn its arrivals (SP-26). */
-    SUPERSEDED,
+    /** Its last arrival was withdrawn because that process had died (SP-26). */
+    DIED_OUT,
     OPEN
   }
 

@@ -69,7 +69,7 @@ record LongWaits(List<ChargedWait> waits) {
       case EXCUSED -> "excused";
       case GIVEN_UP -> "given up";
       case REPAIRED -> outcome == SyncOutcome.COMPLETED ? "repaired" : outcome.name();
-      case PASSED, FAILED, SUPERSEDED, OPEN -> outcome.name();
+      case PASSED, FAILED, DIED_OUT, OPEN -> outcome.name();
     };
   }
 

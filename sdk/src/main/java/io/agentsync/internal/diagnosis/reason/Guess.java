@@ -43,7 +43,7 @@ public record Guess(Kind kind, String about, long figure) {
     WRONG_RUN,
     DEADLOCK,
     RESTARTED,
-    /** The named dead agent and this many others arrived in an earlier start of the team. */
+    /** The named dead agent and this many others arrived in an earlier start. Only stored. */
     EARLIER_START,
     /** Agents meet inside the named phase, which only some of them are repeating. */
     MEETING_IN_PHASE,

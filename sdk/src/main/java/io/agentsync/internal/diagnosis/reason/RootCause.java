@@ -189,12 +189,7 @@ public record RootCause(
   /** Adds a guess, unless there is one already. That an agent was not started is the weakest. */
   public RootCause hinting(Guess added) {
     boolean free = guess().filter(it -> it.kind() != Guess.Kind.NOT_STARTED).isEmpty();
-    return free ? guessing(added) : this;
-  }
-
-  /** Replaces any other guess. */
-  public RootCause guessing(Guess best) {
-    return edit(it -> it.hint = Optional.of(best));
+    return free ? edit(it -> it.hint = Optional.of(added)) : this;
   }
 
   /** Notes that the waits so far are in another run, unless a run is already noted. */

@@ -101,15 +101,16 @@ final class EndedAgentRules {
             .withAction(end.action().filter(text -> !error.orElse("").equals(text)));
     ErrorDetail detail = agent.at().registry().errorDetail(agent.id(), Instant.MAX);
     Optional<Long> code = error.flatMap(StoredReasons::exitCode);
+    Optional<String> diedAt = withdrawnAsDead(agent).map(LastSeen::syncId);
     if (code.isPresent()) {
       return new Exited(
           code.get(),
-          sign.withStall(LastStall.ofExit(agent, code.get())),
+          sign.withStall(LastStall.ofExit(agent, code.get())).withPoint(diedAt),
           leftRunning(agent),
           detail);
     }
     return info.liveness() == Liveness.DEAD
-        ? new Died(error, sign, leftRunning(agent), ErrorClue.of(detail), false)
+        ? new Died(error, sign.withPoint(diedAt), leftRunning(agent), ErrorClue.of(detail), false)
         : new Failed(error, sign, ErrorClue.of(detail), arrivalSinceError(agent, detail));
   }
 

@@ -83,7 +83,8 @@ public final class JournalCauses {
         : stored(barrier).or(() -> ofBarrier(barrier, end));
   }
 
-  private static RootCause ofDeaths(String syncId, Barrier barrier) {
+  /** Returns the agents whose arrivals were withdrawn as dead, and that have not come back. */
+  public static RootCause ofDeaths(String syncId, Barrier barrier) {
     Set<String> dead = new TreeSet<>();
     barrier.deadArrivals().forEach(it -> dead.add(it.agent()));
     dead.removeIf(it -> barrier.deathOf(it).isEmpty());

@@ -171,7 +171,7 @@ public final class LastSeenIndex {
         .max(Comparator.comparing(LastSeen::waitedUntil));
   }
 
-  /** The arrival of a killed process stays, and its wait may end after the next process's wait. */
+  /** A wait may end with a killed process's arrival in it, and after the next process's wait. */
   private boolean isFromOtherSession(LastSeen arrival, String agent, Instant horizon) {
     Optional<String> earlier = arrival.sessionOf(agent);
     Optional<String> later = withdrawnArrival(agent, horizon).flatMap(it -> it.sessionOf(agent));

@@ -287,15 +287,14 @@ public record EndedAgentText(CauseText text) {
 
   private Wording died(Death death) {
     Text advice = Text.of("Restart ", toRestart());
-    String what = "died";
+    String what = death.sign().point().map("died while waiting at "::concat).orElse("died");
     if (death instanceof Died it && it.orderly()) {
       what = "exited without " + text.kind().arriving();
       advice = afterLeaving(Text.EMPTY);
     } else if (death instanceof Died it && isFromAWait(it)) {
       advice = fixTheWait();
-    } else if (death.sign().point().isPresent()) {
+    } else if (death.sign().point().isPresent() && death.sign().process().isEmpty()) {
       // Only the process of an arrival is known to have died.
-      what = "died while waiting at " + death.sign().point().get();
       advice =
           Text.format(
               "Unless %s %s running again, restart %s",

@@ -369,6 +369,11 @@ public final class Remedies {
   private List<Advice> without(WaitRoot where) {
     List<Advice> found = new ArrayList<>();
     for (Facts facts : facts(where).stream().sorted(GATHERS_LAST).toList()) {
+      Set<String> dead = deadWaiters(facts);
+      if (!dead.isEmpty() && dead.containsAll(facts.status().arrived())) {
+        // No agent is left to continue.
+        continue;
+      }
       String syncId = facts.status().syncId();
       List<String> missing = missing(facts.status(), where);
       String extent = facts.gather().isPresent() ? "" : extent(missing, facts);
@@ -382,15 +387,20 @@ public final class Remedies {
                 "Or end the gather with the results that it has:",
                 new Action.Force(target(facts))));
       } else if (missing.size() == 1 && !facts.quorum()) {
+        Text rest =
+            dead.isEmpty()
+                ? facts.lacking(missing)
+                : Text.of(", once ", Text.agents(dead), dead.size() == 1 ? " is" : " are", " back");
         found.add(
             new Advice(
-                Text.format(words, Text.agent(missing.get(0)), syncId, facts.lacking(missing)),
+                Text.format(words, Text.agent(missing.get(0)), syncId, rest),
                 new Action.Excuse(target(facts), missing.get(0))));
       } else if (!missing.isEmpty()
           && (facts.quorum()
               || missing.size() == facts.status().missing().size() + facts.unnamed())) {
-        // With a quorum, forcing also leaves out missing agents that this cause does not name.
-        Set<String> skipped = facts.status().missing();
+        // Forcing also leaves out the dead and, with a quorum, all other missing agents.
+        Set<String> skipped = new TreeSet<>(facts.status().missing());
+        skipped.addAll(dead);
         Text who =
             missing.size() > 1 && missing.size() == skipped.size()
                 ? Text.of("them")
@@ -402,6 +412,11 @@ public final class Remedies {
       }
     }
     return firstOf(found);
+  }
+
+  /** Returns the agents whose arrivals an excuse or a force would withdraw first (SP-26). */
+  private static Set<String> deadWaiters(Facts point) {
+    return point.gather().isPresent() || point.isPhase() ? Set.of() : point.died();
   }
 
   private static String extent(List<String> missing, Facts at) {

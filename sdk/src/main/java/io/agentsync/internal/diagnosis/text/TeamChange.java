@@ -34,12 +34,7 @@ import java.util.List;
 public record TeamChange(String syncId, long generation, Scope scope, boolean declared) {
 
   private static final String SAME = "Give every agent the same %s.";
-  static final String DECLARE = "declare %s again with createSyncPoint";
-
-  /** Returns the sentence that holds for every refusal. */
-  public static String agreeOn(Refusal refusal) {
-    return SAME.formatted(EarlierWaitText.disputedSetting(refusal));
-  }
+  private static final String DECLARE = "declare %s again with createSyncPoint";
 
   /** Returns whether an agent has added itself, and perhaps others, to the list of a team. */
   public static boolean isNewcomer(String agent, Collection<String> list, Collection<String> team) {
