@@ -30,7 +30,8 @@ import tools.jackson.databind.JsonNode;
  * share on, if it came here within a second after that wait.
  *
  * <p>A kill has no time in the store, so the seconds of a killed agent are only an upper limit, as
- * are the seconds of a wait that meets its arrival later. All other seconds have to be charged.
+ * is what it is charged until another agent has withdrawn its arrival (SP-26). All other seconds
+ * have to be charged.
  */
 final class ChargeCheck {
 
@@ -66,7 +67,7 @@ final class ChargeCheck {
   /**
    * The calls at one sync point during a time in which some agent was always waiting there.
    *
-   * @param leftOver the arrivals of agents that were killed before, which may still count
+   * @param leftOver the arrivals of killed agents that were too recent for the first call to check
    */
   private record Wait(List<Entry> calls, List<Entry> leftOver) {
 
@@ -91,6 +92,10 @@ final class ChargeCheck {
       return calls.stream()
           .filter(it -> !it.arrived.isAfter(tick) && it.left.isAfter(tick))
           .toList();
+    }
+
+    boolean hasWithdrawn(Entry dead, Instant tick) {
+      return calls.stream().anyMatch(it -> !it.arrived.isAfter(tick) && withdraws(it, dead));
     }
 
     List<Entry> killed() {
@@ -162,13 +167,18 @@ final class ChargeCheck {
     Wait wait = null;
     for (Entry call : calls) {
       if (wait == null || call.arrived.isAfter(wait.end())) {
-        wait =
-            new Wait(
-                new ArrayList<>(), wait != null && wait.mayStayOpen() ? wait.killed() : List.of());
+        List<Entry> dead = wait != null && wait.mayStayOpen() ? wait.killed() : List.of();
+        boolean checked = dead.stream().allMatch(it -> withdraws(call, it));
+        wait = new Wait(new ArrayList<>(), checked ? List.of() : dead);
         waits.add(wait);
       }
       wait.calls().add(call);
     }
+  }
+
+  /** A call need not check an arrival that is less than a second old. */
+  private static boolean withdraws(Entry call, Entry dead) {
+    return dead.isDeadAt(call.arrived) && !call.arrived.isBefore(dead.arrived.plusSeconds(1));
   }
 
   private void charge(Wait wait) {
@@ -186,8 +196,12 @@ final class ChargeCheck {
   private void charge(Wait wait, Instant tick, double seconds) {
     List<Entry> waiting = wait.waitingAt(tick);
     Set<String> missing = missingAt(wait, tick);
-    // The ledger does not show whether a killed agent's arrival, and so its team, still counts.
-    Set<String> doubtful = names(wait.killed().stream().filter(it -> it.isDeadAt(tick)).toList());
+    // The ledger does not show whether a killed agent's arrival has already been withdrawn.
+    Set<String> doubtful =
+        names(
+            wait.killed().stream()
+                .filter(it -> it.isDeadAt(tick) && !wait.hasWithdrawn(it, tick))
+                .toList());
     missing.removeAll(doubtful);
     wait.leftOver().forEach(it -> doubtful.addAll(it.barrier.team()));
     doubtful.removeAll(names(waiting));
@@ -197,7 +211,7 @@ final class ChargeCheck {
     Set<String> suspects = suspectsOf(wait);
     for (Entry call : waiting) {
       String waiter = call.agent.name;
-      boolean certain = wait.leftOver().isEmpty() && !wait.mayStayOpen() && !mayLookKilled(call);
+      boolean certain = wait.leftOver().isEmpty() && !mayLookKilled(call);
       Range time = new Range(certain ? seconds : 0, seconds);
       if (!suspects.isEmpty()) {
         total = total.plus(suspects.contains(waiter) ? time.orLess() : time);
@@ -325,7 +339,7 @@ final class ChargeCheck {
 
   /**
    * An agent that is killed after a wait may not have recorded that it had survived the wait. A
-   * later arrival of its process shows that, unless a restart withdraws the arrival.
+   * later arrival of its process shows that, unless that arrival is withdrawn as dead.
    */
   private boolean mayLookKilled(Entry call) {
     PlayedAgent agent = call.agent;
@@ -374,15 +388,15 @@ final class ChargeCheck {
   }
 
   /**
-   * Returns the agents that may be charged for a failure whose roots the callers do not know. A
-   * killed agent's arrival keeps the generation open until it fails later, and the withdrawals of
-   * {@code executeAll} store the failure of a teammate.
+   * Returns the agents that may be charged for a failure whose roots the callers do not know. The
+   * withdrawals of {@code executeAll} store the failure of a teammate, unless the arrival of a
+   * killed agent outlasts them.
    */
   private Set<String> suspectsOf(Wait wait) {
     Set<String> suspects = new TreeSet<>();
     if (wait.end().isAfter(ledger.now())) {
       return suspects;
-    } else if (wait.mayStayOpen()) {
+    } else if (wait.mayStayOpen() && wait.calls().stream().anyMatch(it -> it.result != null)) {
       suspects.addAll(wait.first().barrier.team());
       played.forEach(it -> suspects.add(it.name));
     } else if (wait.calls().stream()

@@ -81,6 +81,13 @@ final class ClaimCheck {
           diagnosis.ofFailure(wait.syncId()).map(StoredReasons::write).map(StoredReasons::read);
       stored.ifPresent(this::checkFacts);
       for (String agent : wait.missing()) {
+        if (!wait.arrived().isEmpty()
+            && onRecord(agent).filter(it -> hasDiedWaitingAt(wait, it)).isPresent()) {
+          require(
+              shown.stream().anyMatch(it -> namesFailureOf(agent, it.cause())),
+              "the death of " + agent + " is hidden",
+              shown);
+        }
         if (onRecord(agent)
             .filter(present::contains)
             .filter(it -> it.hasRecordedFailure() && !it.mayCountAsStopped())
@@ -122,7 +129,7 @@ final class ClaimCheck {
             played.stream().filter(it -> it.name.equals(agent) && it.hasRecordedFailure()).count()
                 >= loop.crashes();
       } else if (reason instanceof DiedWaiting dead && has.test(it -> it.end == End.STOPPED)) {
-        // A successor withdraws only its own arrival.
+        // Its successor was stopped before it had come to that sync point.
         isTrue = played.stream().anyMatch(it -> it.name.equals(agent) && wasKilledAt(dead, it));
       } else if (isFailure(reason) || reason instanceof DiedWaiting) {
         isTrue =
@@ -160,6 +167,7 @@ final class ClaimCheck {
             calledWithoutArriving(agent)
                 || lastCall(agent).filter(it -> it.client().ended != running).isPresent();
       }
+      checkPlaceOfDeath(agent, cause);
       checkActivity(agent, cause);
       require(isTrue, "false about " + agent + ": " + reason.getClass().getSimpleName(), cause);
     }
@@ -174,13 +182,37 @@ final class ClaimCheck {
           cause);
     }
     if (reason instanceof OutOfStep it) {
-      // The team may have passed a sync point without it, through an excuse or with the arrival of
-      // a killed run.
+      // The team may have passed a sync point without it, through an excuse.
       require(
-          it.restarted().known().stream().allMatch(id -> wasExcused(id) || wasStoodInFor(id)),
+          it.restarted().known().stream().allMatch(this::wasExcused),
           "no agent was restarted alone",
           cause);
     }
+  }
+
+  private void checkPlaceOfDeath(String agent, RootCause cause) {
+    if (cause.reason() instanceof Death death && death.sign().point().isPresent()) {
+      String place = death.sign().point().get();
+      require(
+          played.stream().anyMatch(it -> it.name.equals(agent) && wasKilledAt(place, it)),
+          agent + " was not killed while it was waiting there",
+          cause);
+    } else if (cause.reason() instanceof DiedWaiting dead) {
+      require(!dead.lasts(), "the arrival of a killed waiter is said to count", cause);
+    }
+  }
+
+  private static boolean wasKilledAt(String syncId, PlayedAgent agent) {
+    return agent.entries.stream().anyMatch(it -> it.killed && it.barrier.syncId().equals(syncId));
+  }
+
+  /** Returns whether a missing agent of this start was last heard of when it was killed here. */
+  private boolean hasDiedWaitingAt(SyncStatus wait, PlayedAgent agent) {
+    return present.contains(agent)
+        && agent.entries.stream()
+            .reduce((earlier, later) -> later)
+            .filter(it -> it.killed && it.barrier.syncId().equals(wait.syncId()))
+            .isPresent();
   }
 
   private void checkHeadline(String message) {
@@ -273,17 +305,6 @@ final class ClaimCheck {
 
   private boolean wasExcused(String agent) {
     return present.stream().anyMatch(it -> it.name.equals(agent) && it.excused);
-  }
-
-  private boolean wasStoodInFor(String agent) {
-    return played.stream()
-        .anyMatch(
-            it ->
-                it.results()
-                    .anyMatch(
-                        result ->
-                            result.outcome().success()
-                                && result.payloads().getOrDefault(agent, it.start) < it.start));
   }
 
   private Optional<Call> lastCall(String agent) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.diagnosis.PlayedAgent.Client;
-import io.agentsync.cli.testing.LogTap;
 import io.agentsync.cli.testing.SwitchedEngine;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.AgentStatus;
@@ -19,26 +18,23 @@ import io.agentsync.model.SyncResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * When a waiting process warns that a dead agent fills a minimum or a quorum (SP-26). The agents
- * {@code a} and {@code a2} share a process, and each other agent has its own.
+ * An agent that is killed while it waits fills no minimum and no quorum (SP-26). The agents {@code
+ * a} and {@code a2} share a process, and each other agent has its own.
  */
 @Tag("needs-time")
 @Timeout(60)
@@ -46,13 +42,9 @@ class FilledByTheDeadTest {
 
   private static final Set<String> TEAM = Set.of("a", "a2", "b", "c", "d");
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
-  private static final Pattern WARNING =
-      Pattern.compile("still waiting at p: (\\w+) died after arriving at p");
 
   @TempDir Path store;
   private final ManualTime time = new ManualTime();
-  private final List<String> log = new CopyOnWriteArrayList<>();
-  private final LogTap tap = new LogTap(log::add);
   private final Map<String, Client> processes = new HashMap<>();
   private final Map<String, Process> scripts = new HashMap<>();
   private final Map<String, CompletableFuture<SyncResult>> calls = new HashMap<>();
@@ -62,7 +54,6 @@ class FilledByTheDeadTest {
   void close() {
     processes.values().forEach(Client::end);
     scripts.values().forEach(Process::destroyForcibly);
-    tap.close();
   }
 
   @ParameterizedTest(name = "{0}")
@@ -70,75 +61,53 @@ class FilledByTheDeadTest {
       delimiter = '|',
       textBlock =
           """
-          a minimum                  | min 2, wait b, wait a, kill b, check                                 | b
-          a quorum                   | quorum 4, wait b, wait a, kill b, check                              | b
-          a registered agent         | min 2, join b, wait b, wait a, kill b, check                         | b
-          only once                  | min 2, wait b, wait a, kill b, check, check, last                    | b
-          two waiters in one process | min 3, wait b, wait a, wait a2, kill b, check                        | b
-          after a healthy check      | min 2, wait b, wait a, check, check, kill b, check                   | b
-          just before the deadline   | min 2, wait b, wait a, check, kill b, last                           | b
-          before the waiter arrives  | min 2, join a, wait b, kill b, wait a, check                         | b
-          two deaths                 | min 2, wait b, wait c, wait a, kill b, kill c, check                 | b c
-          a minimum that is met late | min 3, wait b, wait a, kill b, check, arrive c, check                | b
-          a spare agent that leaves  | min 2, wait b, wait a, wait a2, kill b, check, leave a2, check       | b
-          killed after arrive        | min 2, join b, arrive b, wait a, kill b, check                       | b
-          failed after arrive        | min 2, script b, arrive b, wait a, fail b, finish b, check           | b
-          beside an older death      | min 2, wait b, kill b, wait a, wait c, kill c, check                 | c
-          no death                   | min 2, wait b, wait a, check, last                                   |
-          everyone is needed         | wait b, wait a, kill b, check, last                                  |
-          enough without it          | min 2, wait b, wait a, arrive c, kill b, check, last                 |
-          too few even with it       | min 3, wait b, wait a, kill b, check, last                           |
-          it does not count          | quorum 3, abstain b, wait a, kill b, check                           |
-          restarted                  | min 2, join b, wait b, wait a, kill b, join b, check                 |
-          restarted, waiting again   | min 2, wait b, wait a, kill b, wait b, check                         |
-          exited after arrive        | min 2, arrive b, wait a, exit b, check                               |
-          the same, registered       | min 2, join b, arrive b, wait a, exit b, check                       |
-          the same, as a script      | min 2, script b, arrive b, wait a, finish b, check                   |
-          warned of at the arrival   | min 2, wait b, kill b, wait a, check, last                           |
+          a minimum                  | min 2, wait b, wait a, kill b, check                           | TIMED_OUT | a     | b
+          a quorum                   | quorum 3, wait b, wait a, kill b, arrive c, check              | TIMED_OUT | a c   | b
+          a quorum without it        | quorum 3, wait b, wait a, kill b, arrive c, arrive d           | COMPLETED | a c d |
+          a registered agent         | min 2, join b, wait b, wait a, kill b, check                   | TIMED_OUT | a     | b
+          two waiters in one process | min 3, wait b, wait a, wait a2, kill b, check                  | TIMED_OUT | a a2  | b
+          after a healthy check      | min 2, wait b, wait a, check, check, kill b, check             | TIMED_OUT | a     | b
+          just before the deadline   | min 2, wait b, wait a, check, last, kill b                     | TIMED_OUT | a     | b
+          before the waiter arrives  | min 2, wait b, kill b, wait a, check                           | TIMED_OUT | a     | b
+          two deaths                 | min 2, wait b, wait c, wait a, kill b, kill c, check           | TIMED_OUT | a     | b c
+          beside an older death      | min 2, wait b, kill b, wait a, wait c, kill c, check           | TIMED_OUT | a     | b c
+          a minimum that is met late | min 3, wait b, wait a, kill b, check, arrive c, check          | TIMED_OUT | a c   | b
+          a spare agent that leaves  | min 2, wait b, wait a, wait a2, kill b, check, leave a2, check | TIMED_OUT | a     | b
+          everyone is needed         | wait b, wait a, kill b, check                                  | TIMED_OUT | a     | b
+          enough without it          | min 2, wait b, wait a, arrive c, kill b, check                 | FORCED    | a c   | b
+          it does not count          | quorum 3, abstain b, wait a, kill b, check                     | TIMED_OUT | a     | b
+          no death                   | min 2, wait b, wait a, check                                   | FORCED    | a b   |
+          restarted                  | min 2, join b, wait b, wait a, kill b, join b, check           | TIMED_OUT | a     |
+          restarted, waiting again   | min 2, wait b, wait a, kill b, wait b, check                   | FORCED    | a b   |
+          killed after arrive        | min 2, join b, arrive b, wait a, kill b, check                 | FORCED    | a b   |
+          failed after arrive        | min 2, script b, arrive b, wait a, fail b, finish b, check     | FORCED    | a b   |
+          exited after arrive        | min 2, arrive b, wait a, exit b, check                         | FORCED    | a b   |
+          the same, registered       | min 2, join b, arrive b, wait a, exit b, check                 | FORCED    | a b   |
+          the same, as a script      | min 2, script b, arrive b, wait a, finish b, check             | FORCED    | a b   |
           """)
-  void sp26_theWaitingProcessWarnsOf(String situation, String steps, String dead) throws Exception {
+  void sp26_onlyTheLivingCount_andTheCauseNamesTheDead(
+      String situation, String steps, SyncOutcome outcome, String arrived, String dead)
+      throws Exception {
     play(steps);
-
-    assertThat(warnedOf()).isEqualTo(dead == null ? List.of() : List.of(dead.split(" ", -1)));
-  }
-
-  @Test
-  void sp26_aProcessThatHasLeftDoesNotWarn() throws Exception {
-    play("min 2, wait b, arrive c, wait a, check");
-    checkAfter(untilDeadline().minusSeconds(2));
-    play("leave a, kill b");
-
-    // The question before the deadline was scheduled in real time.
-    Thread.sleep(2_500);
-
-    assertThat(warnedOf()).isEmpty();
-  }
-
-  @Test
-  void sp26_theArrivalStillCounts() throws Exception {
-    assertThat(resultAfterTheWarning())
-        .returns(SyncOutcome.FORCED, SyncResult::outcome)
-        .returns(Set.of("a", "b"), SyncResult::arrived);
-  }
-
-  @Test
-  void sp26_theCauseOfTheResultIsAboutTheMissingAgents() throws Exception {
-    assertThat(resultAfterTheWarning().cause().orElseThrow())
-        .returns(CauseKind.NEVER_STARTED, Cause::kind)
-        .returns(Set.of("a2", "c", "d"), Cause::agents);
-  }
-
-  private SyncResult resultAfterTheWarning() throws Exception {
-    play("min 2, wait b, wait a, kill b, check, last");
-    time.advance(Duration.ofSeconds(1));
+    if (outcome != SyncOutcome.COMPLETED) {
+      play("last");
+      time.advance(Duration.ofSeconds(1));
+    }
     SwitchedEngine.poll(processOf("a").location);
-    return callOf("a").get();
-  }
 
-  private List<String> warnedOf() {
-    List<String> agents = new ArrayList<>();
-    log.forEach(line -> WARNING.matcher(line).results().forEach(it -> agents.add(it.group(1))));
-    return agents;
+    SyncResult result = callOf("a").get();
+
+    assertThat(result)
+        .returns(outcome, SyncResult::outcome)
+        .returns(Set.of(arrived.split(" ", -1)), SyncResult::arrived);
+    assertThat(
+            result
+                .cause()
+                .filter(it -> it.kind() == CauseKind.DIED)
+                .filter(it -> it.message().contains("died while waiting at p"))
+                .map(Cause::agents))
+        .as("the dead in %s", result.cause())
+        .isEqualTo(Optional.ofNullable(dead).map(it -> Set.of(it.split(" ", -1))));
   }
 
   private void play(String steps) throws Exception {
@@ -160,6 +129,7 @@ class FilledByTheDeadTest {
       case "kill" -> {
         processOf(word).kill();
         take("exit", word);
+        time.advance(Duration.ofMillis(untilDeadline().toSeconds() > 2 ? 2_000 : 0));
       }
       case "exit" -> Objects.requireNonNull(processes.remove(word)).end();
       case "script" -> startScript(word);

@@ -8,7 +8,6 @@ import io.agentsync.cli.diagnosis.GiveUp.Way;
 import io.agentsync.cli.diagnosis.RandomProgram.Cut;
 import io.agentsync.cli.diagnosis.RandomProgram.Fault;
 import io.agentsync.cli.diagnosis.RandomProgram.Style;
-import io.agentsync.cli.testing.LogTap;
 import io.agentsync.testing.TestSize;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,10 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -54,7 +51,6 @@ class GeneratedProgramsTest {
 
   @TempDir Path directory;
 
-  private final Set<ProgramPlayer> players = ConcurrentHashMap.newKeySet();
   private boolean judgesCauses = true;
 
   @Test
@@ -113,7 +109,7 @@ class GeneratedProgramsTest {
     LongStream.range(0, programs).forEach(i -> plays.add(() -> violation(TestSize.SEED + i, runs)));
     ExecutorService threads = Executors.newFixedThreadPool(3);
     List<String> violations = new ArrayList<>();
-    try (LogTap unused = new LogTap(line -> players.forEach(it -> it.readLogLine(line)))) {
+    try {
       for (Future<Optional<String>> play : threads.invokeAll(plays)) {
         play.get().ifPresent(violations::add);
       }
@@ -281,7 +277,6 @@ class GeneratedProgramsTest {
     try (ProgramPlayer player =
         new ProgramPlayer(directory.resolve("s" + seed), random, random(~seed), seed % 3 == 0)) {
       player.judgesCauses = judgesCauses;
-      players.add(player);
       try {
         for (RandomProgram run :
             runs.apply(random, "_%04d".formatted(Math.floorMod(seed, 10_000)))) {
@@ -291,8 +286,6 @@ class GeneratedProgramsTest {
       } catch (AssertionError e) {
         Throwable cause = e.getCause() == null ? e : e.getCause();
         return Optional.of("%n%nSeed %d: %s%s".formatted(seed, cause, player.log()));
-      } finally {
-        players.remove(player);
       }
     }
   }

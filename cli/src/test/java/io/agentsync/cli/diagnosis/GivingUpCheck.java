@@ -76,7 +76,9 @@ final class GivingUpCheck {
             .toList();
     List<Entry> givenUp = calls.stream().filter(Entry::wasGivenUp).toList();
     List<Knowledge> known = new ArrayList<>();
-    for (Entry call : calls) {
+    // A killed agent has not arrived, and has stored no cause (SP-26).
+    List<Entry> living = calls.stream().filter(it -> !it.killed).toList();
+    for (Entry call : living) {
       known.add(live.knownTo(call, calls));
       if (call.wasGivenUp()) {
         theCallerHearsTheCause(call, known.get(known.size() - 1));
@@ -84,11 +86,21 @@ final class GivingUpCheck {
     }
     // The failure of an agent under executeAll ends the generation with a cause of its own.
     boolean failedCall = newest.failedCall().isPresent() && hasAnotherFailure();
-    if (!givenUp.isEmpty() && newest.withdrawn() && !failedCall) {
+    if (newest.hasDiedOut()) {
+      itNamesTheDead(syncId);
+    } else if (!givenUp.isEmpty() && newest.withdrawn() && !failedCall) {
       JsonNode screen = screen("diagnose", syncId);
-      itSaysWhoHadWaited(syncId, newest, calls, screen.get("syncPoint").path("desertion"));
+      itSaysWhoHadWaited(syncId, newest, living, screen.get("syncPoint").path("desertion"));
       itKeepsTheCause(syncId, Knowledge.ofAll(known), screen);
     }
+  }
+
+  private void itNamesTheDead(String syncId) {
+    JsonNode causes = screen("diagnose", syncId).get("causes");
+    require(
+        causes.toString().contains("died while waiting at " + syncId),
+        "diagnose %s hides a death".formatted(syncId),
+        causes);
   }
 
   private void itSaysWhoHadWaited(

@@ -112,7 +112,6 @@ final class Ledger {
   private final List<Instant> moments = new ArrayList<>();
   private final List<Entry> entries = new CopyOnWriteArrayList<>();
   private final List<Excused> excuses = new ArrayList<>();
-  private final List<String> warnings = new CopyOnWriteArrayList<>();
   private int start;
   private int firstMoment;
 
@@ -123,7 +122,6 @@ final class Ledger {
   void beginStart() {
     start++;
     firstMoment = moments.size();
-    warnings.clear();
   }
 
   int start() {
@@ -182,23 +180,6 @@ final class Ledger {
         .filter(it -> it.syncId().equals(syncId))
         .filter(it -> !it.at().isBefore(from) && !it.at().isAfter(to))
         .map(Excused::agent)
-        .toList();
-  }
-
-  void readLogLine(String line) {
-    if (line.contains("If you restarted the whole team")) {
-      // This advice names the first sync point of the program, and not the one that it warns of.
-      warnings.add(line.replaceAll("If it begins again at [^,]*", ""));
-    }
-  }
-
-  /**
-   * Returns the warnings that a killed agent's arrival still counts. A line about several sync
-   * points only repeats such a warning in a cause.
-   */
-  List<String> warningsAt(String syncId) {
-    return warnings.stream()
-        .filter(it -> syncIds().stream().filter(it::contains).toList().equals(List.of(syncId)))
         .toList();
   }
 }

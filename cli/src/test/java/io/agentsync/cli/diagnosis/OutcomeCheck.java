@@ -4,29 +4,34 @@ import io.agentsync.cli.diagnosis.Ledger.Entry;
 import io.agentsync.cli.diagnosis.Ledger.Result;
 import io.agentsync.cli.diagnosis.RandomProgram.Meet;
 import io.agentsync.model.SyncOutcome;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Requires each start of a program to have the outcomes and payloads that it has in an empty store,
  * and at the same times. It replays the {@link Ledger} of one sync point on a model of a barrier,
  * which begins each start empty. A first start does have an empty store, and so tests the model.
  *
- * <p>What an earlier start has left may matter only with the warning that a killed agent's arrival
- * still counts, and only where {@link RestartTruth} allows that warning.
+ * <p>A killed waiter has not arrived for any later arrival, excuse or deadline (SP-26).
  */
 final class OutcomeCheck {
+
+  /** While several agents are missing, the death of a more recent arrival may go unnoticed. */
+  private static final Duration RECENT = Duration.ofSeconds(1);
 
   private final String syncId;
   private final Ledger ledger;
   private final List<PlayedAgent> played;
 
-  /** The arrivals of the open generation. Between two starts, these are what a kill has left. */
+  /** The arrivals of the open generation. */
   private final List<Entry> open = new ArrayList<>();
 
   /** What a latecomer of this start may get. */
@@ -36,7 +41,9 @@ final class OutcomeCheck {
   private final Set<String> excused = new HashSet<>();
 
   private Instant deadline = Instant.MAX;
-  private boolean mayWarn;
+
+  /** An earlier deadline that may still apply, because a recent death has gone unnoticed. */
+  private Instant oldDeadline = Instant.MAX;
 
   /** Whether the ledger no longer shows which arrivals count, which ends the checks. */
   private boolean lostTrack;
@@ -55,38 +62,23 @@ final class OutcomeCheck {
   /** Checks a start that has used the sync point, once all of its processes have ended. */
   void checkStart() {
     List<Entry> calls = ledger.callsAt(syncId);
-    List<String> warnings = ledger.warningsAt(syncId);
-    lostTrack |= !warnings.isEmpty() && truthOf(calls.get(0)).allowsWarning();
     open.clear();
     lateResults.clear();
-    mayWarn = false;
     for (Instant now : ledger.moments()) {
       if (!lostTrack) {
         replay(now, calls.stream().filter(it -> it.arrived.equals(now)).toList());
       }
     }
-    require(lostTrack || mayWarn || warnings.isEmpty(), "a needless warning", warnings);
-  }
-
-  private RestartTruth truthOf(Entry call) {
-    return new RestartTruth(open, call, played);
   }
 
   private void replay(Instant now, List<Entry> arriving) {
-    for (Entry call : arriving) {
-      mayWarn |= truthOf(call).allowsWarning();
-      lostTrack |= truthOf(call).looksLikeAnotherRestart();
-    }
     removeThoseThatGaveUp(now);
-    // An overdue generation stays open until a process sees it.
-    boolean seen = !arriving.isEmpty() || open.stream().anyMatch(it -> !it.isDeadAt(now));
-    if (!open.isEmpty() && seen && !now.isBefore(deadline)) {
-      Meet barrier = open.get(0).barrier;
-      boolean enough = open.size() >= barrier.atLeast().orElse(barrier.team().size());
-      end(enough ? SyncOutcome.FORCED : SyncOutcome.TIMED_OUT, now);
+    if (isOverdue(now)) {
+      endAtDeadline(now);
     }
     arriving.forEach(this::arrive);
     if (excused.addAll(ledger.excusedAt(syncId, now, now))) {
+      withdrawTheDead(now);
       endIfComplete(now);
     }
     removeThoseThatGaveUp(now);
@@ -95,21 +87,59 @@ final class OutcomeCheck {
     }
   }
 
+  private boolean isOverdue(Instant now) {
+    return living(now).findAny().isPresent()
+        && (!now.isBefore(deadline)
+            || (!now.isBefore(oldDeadline) && living(now).allMatch(it -> it.left.equals(now))));
+  }
+
+  private Stream<Entry> living(Instant now) {
+    return open.stream().filter(it -> !it.isDeadAt(now));
+  }
+
+  /** Keeps only the dead arrivals that the store may still have, which complete nothing. */
+  private void withdrawTheDead(Instant now) {
+    boolean severalMissing = !open.isEmpty() && missing(open.stream()).size() > 1;
+    open.removeIf(
+        it -> it.isDeadAt(now) && !(severalMissing && now.isBefore(it.arrived.plus(RECENT))));
+  }
+
+  private Set<String> missing(Stream<Entry> arrivals) {
+    Set<String> missing = new HashSet<>(open.get(0).barrier.team());
+    missing.removeAll(excused);
+    arrivals.forEach(it -> missing.remove(it.agent.name));
+    return missing;
+  }
+
+  private void endAtDeadline(Instant now) {
+    withdrawTheDead(now);
+    Set<String> counted = new HashSet<>();
+    living(now)
+        .flatMap(it -> Stream.ofNullable(it.result))
+        .forEach(it -> counted.addAll(it.payloads().keySet()));
+    open.removeIf(it -> it.isDeadAt(now) && !counted.contains(it.agent.name));
+    Meet barrier = open.get(0).barrier;
+    boolean enough = open.size() >= barrier.atLeast().orElse(barrier.team().size());
+    end(enough ? SyncOutcome.FORCED : SyncOutcome.TIMED_OUT, now);
+  }
+
   private void arrive(Entry call) {
+    Instant now = call.arrived;
     if (lateResults.contains(call.result)) {
       return;
-    } else if (open.isEmpty()) {
-      deadline = call.arrived.plus(call.barrier.timeout());
+    }
+    withdrawTheDead(now);
+    if (living(now).findAny().isEmpty()) {
+      oldDeadline = open.isEmpty() ? Instant.MAX : Collections.min(List.of(oldDeadline, deadline));
+      deadline = now.plus(call.barrier.timeout());
       excused.clear();
     }
     open.add(call);
-    endIfComplete(call.arrived);
+    endIfComplete(now);
   }
 
   private void endIfComplete(Instant now) {
-    Set<String> accounted = new HashSet<>(excused);
-    open.forEach(it -> accounted.add(it.agent.name));
-    if (accounted.containsAll(open.get(0).barrier.team())) {
+    if (!open.isEmpty() && missing(living(now)).isEmpty()) {
       end(SyncOutcome.COMPLETED, now);
     }
   }
@@ -149,14 +179,16 @@ final class OutcomeCheck {
             loss.payloads().values().stream().allMatch(it -> it == ledger.start()),
             "a payload is from an earlier start",
             call);
-        // Under executeAll, a loss may or may not end the generation with its dead arrivals.
-        lostTrack |= open.stream().anyMatch(it -> it.isDeadAt(now));
       }
       // The withdrawal has raced with the end of the generation.
       lostTrack |= open.stream().anyMatch(it -> it.left.equals(now) && it.result != null);
       // executeAll interrupts in real time, so the next step may arrive before the withdrawal is
       // stored. That arrival then joins the old generation, and gets its deadline.
-      lostTrack |= loss == null && call.agent.isInGroup() && open.isEmpty() && isCalledAfter(now);
+      lostTrack |=
+          loss == null
+              && call.agent.isInGroup()
+              && living(now).findAny().isEmpty()
+              && isCalledAfter(now);
     }
   }
 

@@ -601,7 +601,6 @@ final class PlayedAgent {
     Tool tool = Tool.in(Map.of("AGENT_SYNC_STORE", client.location)).by(client.time);
     Tool.Ran ran = tool.run(words.toArray(String[]::new));
     client.end();
-    ran.err().lines().forEach(ledger::readLogLine);
     if (Thread.interrupted() || cutShort) {
       throw new InterruptedException();
     } else if (ran.code() > 1) {

@@ -148,11 +148,6 @@ final class ProgramPlayer implements AutoCloseable {
     return played.stream().map(it -> it.name + " " + it.end + " " + it.results().toList()).toList();
   }
 
-  /** Takes a line that any program of this JVM has logged. */
-  void readLogLine(String line) {
-    ledger.readLogLine(line);
-  }
-
   void play(RandomProgram program) throws Exception {
     log.add(
         "%nRUN with %s of %s, one process: %s, chained: %s"

@@ -69,7 +69,7 @@ record RandomProgram(
     TOLERATES_AND_THROWS,
     KILLED,
     KILLED_WHILE_WAITING,
-    /** All agents are killed while one is waiting, so its arrival stays for the next run. */
+    /** All agents are killed while one is waiting, so the next run finds its arrival. */
     ALL_KILLED,
     LEAVES,
     /** An agent takes two barriers in the wrong order. */

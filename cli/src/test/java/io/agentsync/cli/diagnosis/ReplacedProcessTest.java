@@ -31,11 +31,12 @@ class ReplacedProcessTest {
     Client killed = new Client(store, time);
     Client next = new Client(store, time);
     try {
+      arrive(next, "ann", "warm-up").cancel(false);
       var unused = arrive(killed, "bob", "first");
       killed.kill();
       killed.end();
       arrive(next, "bob", "side").cancel(false);
-      // The arrival of the killed process still counts, so its wait ends after the withdrawal.
+      // So recent an arrival is not checked (SP-26), and its wait ends after the withdrawal.
       arrive(next, "ann", "first").join().orThrow();
       unused = arrive(next, "ann", "second");
 
@@ -50,7 +51,7 @@ class ReplacedProcessTest {
   }
 
   private CompletableFuture<SyncResult> arrive(Client process, String agent, String syncId) {
-    time.advance(Duration.ofSeconds(1));
+    time.advance(Duration.ofMillis(10));
     SyncOptions options = SyncOptions.builder().timeout(Duration.ofMinutes(10)).build();
     return process
         .synchronizer()

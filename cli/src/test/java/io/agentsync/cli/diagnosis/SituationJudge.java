@@ -44,10 +44,7 @@ final class SituationJudge {
   }
 
   private void end() throws Exception {
-    if (!situation.kind().equals("DUPLICATE_AGENT")) {
-      // Only agents are warned of copies; and these wait already.
-      maker.watch();
-    }
+    maker.watch();
     maker.listen();
     maker.make(situation.after("then"));
     while (situation.broken() && !maker.waits().isEmpty()) {
