@@ -217,8 +217,7 @@ public record SyncReport(
   /** Returns the last generation that has ended: the agent's next call comes after it. */
   public long after() {
     // A call that was held back has failed on its own, without arriving.
-    boolean held =
-        participated() && !late && !canceled && !success() && !arrived.contains(agent.get());
+    boolean held = participated() && !canceled && !success() && !arrived.contains(agent.get());
     return held ? generation - 1 : lastEnded();
   }
 
