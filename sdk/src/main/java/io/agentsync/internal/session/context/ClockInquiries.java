@@ -45,7 +45,6 @@ public final class ClockInquiries {
   /** Enough for a process 20 ms away to answer. */
   private static final Duration PAUSE = Duration.ofMillis(150);
 
-  private final SessionContext context;
   private final Ticker ticker;
   private final SessionClock time;
   private final JournalStore store;
@@ -69,7 +68,6 @@ public final class ClockInquiries {
    * @param slots reserves a note of the session
    */
   public ClockInquiries(SessionContext context, SessionClock time, Peers peers, IntSupplier slots) {
-    this.context = context;
     this.time = time;
     this.ticker = context.ticker();
     this.store = context.store();
