@@ -77,7 +77,6 @@ final class SharedParts {
   /**
    * Waits for a generation to end, without participating in it.
    *
-   * @param generation the generation number, or 0 for the newest
    * @return the result, or empty if {@code maxWait} elapses or the owner is closed first
    */
   Optional<SyncResult> await(
