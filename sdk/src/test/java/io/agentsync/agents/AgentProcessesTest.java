@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.model.AgentConflictException;
+import io.agentsync.model.ArrivalStatus;
+import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncOutcome;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -76,6 +78,15 @@ class AgentProcessesTest {
     assertThatThrownBy(() -> sync.meet("p", "a", Set.of("a", "b")))
         .isInstanceOf(AgentConflictException.class)
         .hasMessageContaining("pid " + service.pid());
+  }
+
+  @Test
+  void sp05_anotherProcessMayReportTheFailureOfAnAgentThatIsWaiting() throws Exception {
+    start("");
+    SyncOptions failed = SyncOptions.builder().status(ArrivalStatus.FAILED).build();
+
+    assertThat(sync.arrive("p", "a", Set.of("a", "b"), failed).outcome())
+        .contains(SyncOutcome.ABORTED);
   }
 
   @Test

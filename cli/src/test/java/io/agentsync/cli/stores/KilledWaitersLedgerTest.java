@@ -215,7 +215,7 @@ class KilledWaitersLedgerTest {
           Collections.swap(members, members.indexOf(victims.get(0)), 0);
         }
         this.waiters = shuffled(members.subList(0, 1 + random.nextInt(2)), random);
-        this.order = Order.values()[random.nextInt(Order.values().length)];
+        this.order = List.of(Order.values()).get(random.nextInt(Order.values().length));
         this.registersLate = random.nextInt(3) == 0 && meeting.registered();
       }
 

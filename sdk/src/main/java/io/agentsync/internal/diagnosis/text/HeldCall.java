@@ -115,7 +115,9 @@ public record HeldCall(
                   those);
       case RESTARTED ->
           over
-              ? Text.format("Retry, or use a longer timeout, so that %s can redo that work.", those)
+              ? Text.format(
+                  "Retry with a longer timeout. If %s only began a later stage, give each stage its own agent name.",
+                  those)
               : Text.format("The replay continues as soon as that work of %s is done.", those);
       case FAILED_AFTER_RESTART ->
           Text.format("Fix the error and restart %s%s.", those, over ? ", and then retry" : "");

@@ -26,6 +26,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -46,7 +48,27 @@ public final class JobTeammates {
   }
 
   /** A registered agent. */
-  public record Teammate(AgentStart start, State state) {}
+  public static final class Teammate {
+    private final AgentStart start;
+    private final Supplier<State> reader;
+    private @Nullable State state;
+
+    Teammate(AgentStart start, Supplier<State> reader) {
+      this.start = start;
+      this.reader = reader;
+    }
+
+    public AgentStart start() {
+      return start;
+    }
+
+    /** Reads the agent's session when it is first asked, which a lone restart never does. */
+    public State state() {
+      State known = state == null ? reader.get() : state;
+      state = known;
+      return known;
+    }
+  }
 
   private record Reading(Optional<Teammate> teammate, long at) {}
 
@@ -108,7 +130,7 @@ public final class JobTeammates {
           .flatMap(
               it ->
                   AgentStart.latestIn(it.state(), held -> signs.probe(held).provenAlive())
-                      .map(start -> new Teammate(start, stateOf(agent, it.state(), signs))));
+                      .map(start -> new Teammate(start, () -> stateOf(agent, it.state(), signs))));
     } catch (StoreUnreachableException e) {
       throw e;
     } catch (StoreException e) {

@@ -7,6 +7,7 @@ import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalStore.Life;
+import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.journal.SessionState;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -145,7 +146,14 @@ final class LifeInquiry {
 
   private void read(Set<String> dead) {
     Map<String, SessionState> found = context.store().readSessions(presentSessions(silent));
-    ArrivalProcesses processes = new SignsOfLifeReader(context.store()).ofArrivals();
+    SignsOfLifeReader expired = new SignsOfLifeReader(context.store());
+    expired.prefetch(
+        found.values().stream()
+            .map(SessionState::info)
+            .filter(it -> it.life() == Life.DEAD)
+            .map(SessionInfo::id)
+            .toList());
+    ArrivalProcesses processes = expired.ofArrivals();
     for (Silent process : silent) {
       SessionState state = found.get(process.present);
       if (state == null) {

@@ -82,11 +82,17 @@ final class ReplayGate {
     }
     Replaying replay = calls.computeIfAbsent(call, any -> new Replaying(context.ticker().nanos()));
     ReplayRule rule = new ReplayRule(point, completed);
-    Admission admission = record(request, replay, rule, now);
-    if (admission == PASS
-        && request.session().isPresent()
-        && Replays.repeatsArrival(request, completed, point, now)) {
-      admission = awaitTeammates(call, request, replay, rule);
+    boolean waits =
+        request.session().isPresent() && Replays.repeatsArrival(request, completed, point, now);
+    Map<String, Teammate> team =
+        teammates.of(waits ? completed.arrived() : Set.of(request.agent()), replay.began);
+    Admission admission = record(request, team.remove(request.agent()), replay, rule, now);
+    if (admission == PASS && waits) {
+      admission = awaitTeammates(call, request, team, replay, rule);
+    }
+    // Only the last agent to come back wakes the others, so that the writes grow linearly.
+    if (admission == PASS && replay.written != null) {
+      notifyOthers(rule);
     }
     if (admission == PASS || admission instanceof Admission.Fail) {
       calls.remove(call);
@@ -117,13 +123,13 @@ final class ReplayGate {
   }
 
   /** Only a registered agent that has been started again can be waited for, and needs a record. */
-  private Admission record(JoinRequest request, Replaying replay, ReplayRule rule, Moment now) {
+  private Admission record(
+      JoinRequest request, @Nullable Teammate own, Replaying replay, ReplayRule rule, Moment now) {
     if (replay.recorded) {
       return PASS;
     }
     Generation completed = rule.completed();
     Replay written = replay.written;
-    Teammate own = teammates.of(List.of(request.agent()), replay.began).get(request.agent());
     if (own != null
         && rule.isAway(request.agent(), own.start().at())
         && (written == null || !isIn(rule, written))) {
@@ -139,9 +145,6 @@ final class ReplayGate {
       return new Admission.Write(written);
     }
     replay.recorded = true;
-    if (written != null) {
-      notifyOthers(rule);
-    }
     return PASS;
   }
 
@@ -165,16 +168,18 @@ final class ReplayGate {
   }
 
   private Admission awaitTeammates(
-      PendingOperation<?> call, JoinRequest request, Replaying replay, ReplayRule rule) {
+      PendingOperation<?> call,
+      JoinRequest request,
+      Map<String, Teammate> team,
+      Replaying replay,
+      ReplayRule rule) {
     Generation completed = rule.completed();
-    Set<String> others = new HashSet<>(completed.arrived());
-    others.remove(request.agent());
-    Map<String, Teammate> away = teammates.of(others, replay.began);
+    Map<String, Teammate> away = new HashMap<>(team);
     away.entrySet()
         .removeIf(
             it ->
-                it.getValue().state() == State.FINISHED
-                    || !rule.isAway(it.getKey(), it.getValue().start().at()));
+                !rule.isAway(it.getKey(), it.getValue().start().at())
+                    || it.getValue().state() == State.FINISHED);
     long now = context.ticker().nanos();
     long untilReading = replay.began + BEFORE_READING_THE_JOB - now;
     if (!away.isEmpty() && untilReading <= 0) {

@@ -24,6 +24,7 @@ import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentConflictException;
+import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
@@ -102,9 +103,14 @@ final class WaiterGate {
       // A call that has lost the race to arrive gets the outcome as a latecomer.
       return result.success() && call.claim() != null ? afterSuccess(request, result, point) : PASS;
     }
-    return call.operation() instanceof ConfirmArrival confirm
+    return call.operation() instanceof ConfirmArrival confirm && !isFailure(request)
         ? afterArriving(confirm.arrival(), point)
         : PASS;
+  }
+
+  /** A trap or a supervisor may report the failure of an agent that is waiting. */
+  private static boolean isFailure(JoinRequest request) {
+    return request.status() == ArrivalStatus.FAILED;
   }
 
   /** Of two calls that have raced under one name, the later one in the journal gives way. */
@@ -146,7 +152,8 @@ final class WaiterGate {
       return PASS;
     }
     Barrier open = waiters.generation();
-    List<Arrive> namesakes = agent.map(waiters::namesakesOf).orElse(List.of());
+    List<Arrive> namesakes =
+        request == null || isFailure(request) ? List.of() : waiters.namesakesOf(request.agent());
     if (findDead(waiters, agent, namesakes, true, now)) {
       return RETRY;
     }

@@ -55,7 +55,7 @@ record DeadWaiterWorld(
   private static final long OLD_ARRIVALS = 10_000;
   private static final long SECOND_START = 100_000;
   private static final long NOW = 200_000;
-  private static final Duration TIMEOUT = Duration.ofSeconds(600);
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
   private static final Optional<Domain> BOOT = Optional.of(new Domain("boot", Optional.empty()));
 
   /** The circumstances of a scenario. */
