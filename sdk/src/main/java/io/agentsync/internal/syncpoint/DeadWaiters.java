@@ -50,25 +50,29 @@ public record DeadWaiters(Barrier generation, String own) {
    * @param start when the checking process began, or registered its agent
    */
   public static boolean isRecent(Moment sign, Moment start, Moment now, Duration limit) {
-    return follows(sign, start, now)
-        && sign.ageAt(now).filter(age -> age.compareTo(limit) < 0).isPresent();
+    Duration age = sign.ageAt(now).orElse(null);
+    return age != null && age.compareTo(limit) < 0 && follows(sign, start);
   }
 
   /**
    * Returns whether all waiting processes arrived before a start. Where a killed process looks
    * alive for a while, they may then be an earlier start of the team, so one of them has to give a
-   * sign of life.
+   * sign of life. A time in the future proves nothing (SP-11).
    */
   public boolean allPrecede(Moment start, Moment now) {
     List<Arrive> waiting = generation.claims().stream().filter(DeadWaiters::isMortal).toList();
     return !waiting.isEmpty()
-        && waiting.stream().allMatch(it -> isOfAnother(it) && !follows(it.at(), start, now));
+        && waiting.stream()
+            .allMatch(
+                it ->
+                    isOfAnother(it)
+                        && !(follows(it.at(), start) && it.at().ageAt(now).isPresent()));
   }
 
-  /** Returns whether the clocks prove that order. A time in the future proves nothing (SP-11). */
-  private static boolean follows(Moment sign, Moment start, Moment now) {
-    return start.until(sign).filter(it -> !it.isNegative()).isPresent()
-        && sign.ageAt(now).isPresent();
+  /** Returns whether the clocks prove that order. */
+  private static boolean follows(Moment sign, Moment start) {
+    Duration gap = start.until(sign).orElse(null);
+    return gap != null && !gap.isNegative();
   }
 
   /** Returns the arrivals of other processes under an agent's name, oldest first (SP-5). */

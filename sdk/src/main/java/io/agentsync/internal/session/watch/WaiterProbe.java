@@ -84,7 +84,13 @@ public final class WaiterProbe {
   /** Returns whether every arrival is so recent that none needs a check. */
   public boolean areAllRecent(Barrier open, Optional<String> caller, Moment now) {
     Arrive first = open.first().orElse(null);
-    return first == null || DeadWaiters.isRecent(first.at(), startOf(caller), now, limit(open));
+    if (first == null) {
+      return true;
+    }
+    Moment start = startOf(caller);
+    // The first test is enough in quick rounds, and cheaper.
+    return DeadWaiters.isRecent(first.at(), start, now, VERY_RECENT)
+        || DeadWaiters.isRecent(first.at(), start, now, limit(open));
   }
 
   private Moment startOf(Optional<String> caller) {

@@ -115,7 +115,7 @@ final class WaiterGate {
 
   /** Of two calls that have raced under one name, the later one in the journal gives way. */
   private Admission afterArriving(Arrive arrival, SyncPoint point) {
-    DeadWaiters waiters = waitersIn(point.open());
+    DeadWaiters waiters = waitersIn(point.open().filter(Generation::hasRepeatedArrivals));
     if (waiters != null && waiters.generation().counts(arrival)) {
       for (Arrive earlier : waiters.namesakesBefore(arrival)) {
         if (!unproven.contains(earlier.op())) {
@@ -128,7 +128,9 @@ final class WaiterGate {
 
   /** If the end came before that, only the call whose payload the others have got succeeds. */
   private Admission afterSuccess(JoinRequest request, SyncResult result, SyncPoint point) {
-    DeadWaiters waiters = waitersIn(point.generation(result.generation()));
+    Optional<Generation> met = point.generation(result.generation());
+    DeadWaiters waiters =
+        waitersIn(result.late() ? met : met.filter(Generation::hasRepeatedArrivals));
     Arrive other = waiters == null ? null : waiters.overriding(request.agent()).orElse(null);
     return other == null || unproven.contains(other.op()) ? PASS : refusal(other);
   }
