@@ -496,7 +496,6 @@ final class OperationRunner implements LocalOperations {
       held.add(call);
       if (admission instanceof Admission.Hold hold) {
         shortestHold = Collections.min(List.of(shortestHold, hold.atMost()));
-        call.limit().markUnderway();
       }
     }
     return null;

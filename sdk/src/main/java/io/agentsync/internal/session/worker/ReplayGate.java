@@ -213,6 +213,8 @@ final class ReplayGate {
       return held.failure(SyncOutcome.AGENT_LOST, completed, why);
     }
     Duration pause = untilReading > 0 ? Duration.ofNanos(untilReading) : Ticker.TICK;
+    // The caller may be about to replay for a teammate, so it gets its future now.
+    call.limit().markUnderway();
     return held.hold(call, completed, pause, () -> why);
   }
 }

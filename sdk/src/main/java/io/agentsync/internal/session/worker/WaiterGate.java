@@ -8,6 +8,7 @@ import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.PhaseMarks;
 import io.agentsync.internal.session.context.ClockInquiries;
 import io.agentsync.internal.session.context.SessionContext;
+import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.session.watch.WaiterProbe;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.DeadWaiters;
@@ -166,9 +167,14 @@ final class WaiterGate {
     }
     Duration pause = probe.asks() ? probe.untilNextQuestion(open) : Duration.ZERO;
     if (probe.needsSignOfLife(waiters, now)) {
-      return request == null
-          ? new Admission.Hold(pause)
-          : held.hold(call, open, pause, () -> noSignOfLife(request, waiters));
+      if (request == null) {
+        return new Admission.Hold(pause);
+      }
+      if (!held.maySpend(call, open, Ticker.TICK)) {
+        // Only a healthy call has arrived by the time that its caller gets the future.
+        call.limit().markUnderway();
+      }
+      return held.hold(call, open, pause, () -> noSignOfLife(request, waiters));
     }
     if (probe.asks() && !namesakes.isEmpty() && held.maySpend(call, open, ClockInquiries.TIMEOUT)) {
       return new Admission.Hold(pause);
