@@ -199,8 +199,13 @@ record RecordExplainer(SyncPoint point, Scope scope) {
           ? effect("stopped waiting; the gather stays open")
           : ignored("this lead was not waiting");
     }
-    if (arrived && record.isOfDead()) {
-      return effect("withdrawn, because its process had died while it was waiting");
+    if (arrived && record.because().orElse(null) instanceof WithdrawalReason.Death death) {
+      return effect(
+          switch (death) {
+            case WHILE_WAITING -> "withdrawn, because its process had died while it was waiting";
+            case BEFORE_RESTART ->
+                "withdrawn, because its process had died and the team was restarted";
+          });
     }
     if (arrived && record.because().orElse(null) instanceof WithdrawalReason.Failure failure) {
       CauseText cause =
