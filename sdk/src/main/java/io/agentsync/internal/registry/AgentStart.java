@@ -47,11 +47,9 @@ public record AgentStart(Moment at, String op) {
     if (next.since().equals(held.since())) {
       return held.status() == AgentStatus.ERROR && held.hasThrown();
     }
-    if (held.session().isPresent() && OperationWriters.areSame(held.op(), next.op())) {
-      return false;
-    }
-    if (held.process().filter(AgentProcess::starter).isPresent()
-        && OperationWriters.areSame(held.op(), next.op())) {
+    if (OperationWriters.areSame(held.op(), next.op())
+        && (held.session().isPresent()
+            || held.process().filter(AgentProcess::starter).isPresent())) {
       return false;
     }
     // In the records, the takeover of a killed command looks like a handover to its child.

@@ -19,7 +19,7 @@ import java.util.Optional;
 public record DeadWaiters(Barrier generation, String own) {
 
   /** Returns whether an arrival ends with its process, unlike one from {@code arrive} (SP-17). */
-  public static boolean isMortal(Arrive arrival) {
+  private static boolean isMortal(Arrive arrival) {
     return arrival.session().isPresent() && !arrival.membership().isPresent();
   }
 

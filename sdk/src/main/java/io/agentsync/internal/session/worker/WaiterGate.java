@@ -127,7 +127,7 @@ final class WaiterGate {
     return PASS;
   }
 
-  /** If the end came before that, only the call whose payload the others have got succeeds. */
+  /** Of two calls under one name, only the one whose payload the others received may succeed. */
   private Admission afterSuccess(JoinRequest request, SyncResult result, SyncPoint point) {
     Optional<Generation> met = point.generation(result.generation());
     DeadWaiters waiters =
@@ -171,7 +171,7 @@ final class WaiterGate {
         return new Admission.Hold(pause);
       }
       if (!held.maySpend(call, open, Ticker.TICK)) {
-        // Only a healthy call has arrived by the time that its caller gets the future.
+        // The hold may be long, so the caller gets its future before the call has arrived.
         call.limit().markUnderway();
       }
       return held.hold(call, open, pause, () -> noSignOfLife(request, waiters));
