@@ -83,16 +83,18 @@ class PayloadSourceTest {
   }
 
   @Test
-  void aFailureInUtf16IsReportedWithTheErrorInsteadOfGarbledText() {
+  void aFailureInUtf16IsReported_withTheWayToConvertItsPayload() {
     Ran ran = bring("-", JSON.getBytes(StandardCharsets.UTF_16), "FAILED");
 
-    assertThat(ran.err()).contains("UTF-16", "Reporting the failure with this message");
-    assertThat(ran.out()).contains("FAILED").doesNotContain("\\u0000");
+    assertThat(ran.err()).contains("UTF-16", "iconv", "the failure with the payload as text");
+    assertThat(ran.out()).contains("FAILED");
   }
 
-  @Test
-  void aFailureIsReportedWithItsLog_evenIfThatHasANul() {
-    String log = "build failed\nbad key \"ab\0cd\" in row 7\n";
+  /** A log begins with NULs if it was truncated while its program had it open. */
+  @ParameterizedTest
+  @ValueSource(strings = {"", "\0\0\0\0"})
+  void aFailureIsReportedWithItsLog_evenIfThatHasANul(String beginning) {
+    String log = beginning + "build failed\nbad key \"ab\0cd\" in row 7\n";
 
     Ran ran = bring("-", log.getBytes(StandardCharsets.UTF_8), "FAILED");
 

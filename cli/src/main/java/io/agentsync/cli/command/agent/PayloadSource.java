@@ -106,8 +106,7 @@ final class PayloadSource {
     try {
       return read();
     } catch (CommandException e) {
-      // UTF-16 would be unreadable as text. Its first character has a NUL, even after a mark.
-      boolean hasText = !raw.isBlank() && raw.lastIndexOf('\0', 3) < 0;
+      boolean hasText = !raw.isBlank();
       call.messages()
           .printError(
               "%s. Reporting the failure with %s instead."
