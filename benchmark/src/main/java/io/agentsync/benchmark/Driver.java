@@ -89,8 +89,7 @@ final class Driver {
     Contender.Setup setup = new Contender.Setup(Path.of(args[1]), Path.of(args[2]));
     Driver driver = new Driver(effort, setup, args[3]);
     System.out.printf(
-        "Each figure is the median of at least %d interleaved runs. Measured on %s with %d CPUs, %s %s, Java %s.%n%n",
-        effort.turns(),
+        "Each figure is the median of interleaved runs. Measured on %s with %d CPUs, %s %s, Java %s.%n%n",
         LocalDate.now(ZoneOffset.UTC),
         Runtime.getRuntime().availableProcessors(),
         System.getProperty("os.name"),
