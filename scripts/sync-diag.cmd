@@ -55,7 +55,7 @@ exit /b
 
 :no_java
 echo sync-diag: Cannot find Java 25 or later in JAVA_HOME or on the PATH.>&2
-echo Set JAVA_HOME, or install Java, for example with: winget install Microsoft.OpenJDK.21 >&2
+echo Set JAVA_HOME, or install Java, for example with: winget install Microsoft.OpenJDK.25 >&2
 exit /b 127
 
 :no_jar

@@ -71,8 +71,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li><b>Low-level calls</b>, such as {@link #meet(String, String, Set) meet}, {@link
  *       #joinOrCreateSyncPoint(String, String, Set) joinOrCreateSyncPoint}, {@link #arrive} and
- *       {@link #gathers}, do not register the agent, so the others cannot tell when it has died.
- *       At a sync point, they return a failed generation as a result.
+ *       {@link #gathers}, do not register the agent, so the others cannot tell when it has died. At
+ *       a sync point, they return a failed generation as a result.
  *   <li><b>Inspection</b>, such as {@link #getSyncStatus}, {@link #awaitSyncPoint(String)
  *       awaitSyncPoint}, {@link #causes} and {@link #statistics}, lets any process see who is
  *       waiting, and why, without participating. {@link #registry} lists the agents.

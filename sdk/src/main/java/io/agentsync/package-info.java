@@ -96,9 +96,9 @@
  * <p>A {@linkplain io.agentsync.SyncJob job} is one piece of work, such as a request, with its own
  * agents, sync points and gathers. Jobs can overlap, be canceled, and be reopened after a failure.
  * A job also remembers its completed generations: when an agent is restarted and repeats its calls,
- * they return the earlier outcomes immediately, until the agent has caught up with the others. For
- * that reason, give new work a new job. {@link io.agentsync.FanOut} runs a job's workers on threads
- * and gathers their results in one call.
+ * they return the earlier outcomes, until the agent has caught up with the others. For that reason,
+ * give new work a new job. {@link io.agentsync.FanOut} runs a job's workers on threads and gathers
+ * their results in one call.
  *
  * <p id="runs">A {@linkplain io.agentsync.SynchronizerBuilder#run run} separates and remembers sync
  * points in the same way, but has no agents of its own. It suits long-lived agents that participate

@@ -159,7 +159,7 @@ class WindowsToolTest {
 
     Result result = run("list");
 
-    assertThat(result.err()).contains("Cannot find Java 25");
+    assertThat(result.err()).contains("Cannot find Java 25", "install Microsoft.OpenJDK.25");
     assertThat(result.code()).isEqualTo(127);
   }
 

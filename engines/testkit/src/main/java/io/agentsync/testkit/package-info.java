@@ -1,5 +1,5 @@
 /**
- * JUnit 5 tests that every storage engine must pass. Each contract is an interface whose default
+ * JUnit 6 tests that every storage engine must pass. Each contract is an interface whose default
  * methods are the tests, so an engine's test class only has to say how to open a store.
  *
  * <p>Start with {@link io.agentsync.testkit.JournalStoreContract}, which tests a store within one
