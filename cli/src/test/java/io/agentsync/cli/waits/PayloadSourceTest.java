@@ -90,15 +90,26 @@ class PayloadSourceTest {
     assertThat(ran.out()).contains("FAILED");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16", "UTF-16LE", "x-UTF-16LE-BOM"})
+  void aSecretInAFailuresLogIsMasked_evenInUtf16(Charset charset) {
+    String log = "auth failed: ghp_" + "a1".repeat(18) + "\r\n";
+
+    Ran ran = bring("-", log.getBytes(charset), "FAILED");
+
+    assertThat(ran.json().get("payloads").get("a").asString()).contains("auth failed: ***");
+  }
+
   /** A log begins with NULs if it was truncated while its program had it open. */
   @ParameterizedTest
-  @ValueSource(strings = {"", "\0\0\0\0"})
-  void aFailureIsReportedWithItsLog_evenIfThatHasANul(String beginning) {
-    String log = beginning + "build failed\nbad key \"ab\0cd\" in row 7\n";
+  @ValueSource(ints = {1, 100_000})
+  void aFailureIsReportedWithItsLog_withoutItsNuls(int nuls) {
+    String log = "\0".repeat(nuls) + "bad key \"ab\0cd\" in row 7\n";
 
     Ran ran = bring("-", log.getBytes(StandardCharsets.UTF_8), "FAILED");
 
-    assertThat(ran.json().get("payloads").get("a").asString()).isEqualTo(log);
+    assertThat(ran.json().get("payloads").get("a").asString())
+        .isEqualTo("bad key \"abcd\" in row 7\n");
   }
 
   /** A lenient decoder would take the two bytes for a "0". */

@@ -106,12 +106,14 @@ final class PayloadSource {
     try {
       return read();
     } catch (CommandException e) {
-      boolean hasText = !raw.isBlank();
+      // NULs, as in UTF-16, would make the text unreadable, and hide its secrets from the masking.
+      String text = raw.replace("\0", "");
+      boolean hasText = !text.isBlank();
       call.messages()
           .printError(
               "%s. Reporting the failure with %s instead."
                   .formatted(e.getMessage(), hasText ? "the payload as text" : "this message"));
-      return hasText ? raw : String.valueOf(e.getMessage());
+      return hasText ? text : String.valueOf(e.getMessage());
     }
   }
 
