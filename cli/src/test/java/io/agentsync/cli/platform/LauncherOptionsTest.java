@@ -36,7 +36,7 @@ class LauncherOptionsTest {
       #!/bin/sh
       echo "$@"
       for word; do
-        case $word in -XX:ArchiveClassesAtExit=* | -XX:AOTCacheOutput=*) echo "$@" >"${word#*=}" ;; esac
+        case $word in -XX:AOTCacheOutput=*) echo "$@" >"${word#*=}" ;; esac
       done
       """;
 
@@ -69,9 +69,13 @@ class LauncherOptionsTest {
   }
 
   private String launch(String subcommand) throws IOException {
+    return launch(subcommand, root + "/jdk");
+  }
+
+  private String launch(String subcommand, String javaHome) throws IOException {
     ProcessBuilder builder = new ProcessBuilder("sh", "-c", LAUNCH, "sh", subcommand);
     builder.directory(root.toFile()).redirectErrorStream(true);
-    builder.environment().put("JAVA_HOME", root + "/jdk");
+    builder.environment().put("JAVA_HOME", javaHome);
     builder.environment().put("XDG_CACHE_HOME", root + "/cache");
     return new String(builder.start().getInputStream().readAllBytes(), UTF_8);
   }
@@ -86,6 +90,23 @@ class LauncherOptionsTest {
   @ValueSource(strings = {"stats", "sync", "exec", "fanout", "phases", "mcp"})
   void obsoleteOptionsAreToleratedInEverySubcommand(String subcommand) throws IOException {
     assertThat(launch(subcommand)).startsWith(TOLERANT);
+  }
+
+  /** A script may delete its working directory before the archive is complete. */
+  @Test
+  void theArchiveIsCreatedOutsideTheCallersDirectory() throws IOException {
+    write("jdk/bin/java", JAVA + "case $* in *AOTCacheOutput*) : >was-here ;; esac");
+
+    launch("stats");
+
+    assertThat(root.resolve("cache/agent-sync/was-here")).exists();
+  }
+
+  @Test
+  void aRelativeJavaHomeGetsAnArchive() throws IOException {
+    launch("stats", "jdk");
+
+    assertThat(archives()).hasSize(1);
   }
 
   @Test
