@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.testing.Container;
+import io.agentsync.cli.testing.ProcessTree;
 import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.internal.machine.SystemTime;
@@ -48,8 +49,10 @@ class ContainersTest {
   }
 
   @AfterEach
-  void killAll() {
-    started.forEach(Process::destroyForcibly);
+  void killAll() throws Exception {
+    for (Process process : started) {
+      ProcessTree.kill(process);
+    }
   }
 
   @ParameterizedTest

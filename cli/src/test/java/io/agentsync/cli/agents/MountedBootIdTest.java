@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.cli.health.EndingCheck;
 import io.agentsync.cli.testing.Container;
+import io.agentsync.cli.testing.ProcessTree;
 import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.internal.machine.Machine;
@@ -46,9 +47,9 @@ class MountedBootIdTest {
   }
 
   @AfterEach
-  void killAll() throws InterruptedException {
+  void killAll() throws Exception {
     for (Process process : started) {
-      kill(process);
+      ProcessTree.kill(process);
     }
   }
 
@@ -93,7 +94,7 @@ class MountedBootIdTest {
 
   @Test
   void r02_aCheckInTheSameContainerProvesADeath() throws Exception {
-    kill(startWorker());
+    ProcessTree.kill(startWorker());
 
     assertThat(run("box-1", "registry")).contains("DEAD");
   }
@@ -143,13 +144,5 @@ class MountedBootIdTest {
     String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     process.waitFor();
     return text;
-  }
-
-  /** Kills the parent first, so that it records no end. */
-  private static void kill(Process process) throws InterruptedException {
-    List<ProcessHandle> commands = process.descendants().toList();
-    process.toHandle().destroyForcibly();
-    process.waitFor();
-    commands.forEach(ProcessHandle::destroyForcibly);
   }
 }

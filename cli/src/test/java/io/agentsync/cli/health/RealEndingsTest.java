@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.cli.health.SiteAgent.Kind;
 import io.agentsync.cli.testing.Container;
+import io.agentsync.cli.testing.ProcessTree;
 import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.Tool;
-import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.model.ManualTime;
 import io.agentsync.testing.TestSize;
 import java.io.BufferedWriter;
@@ -187,7 +187,7 @@ class RealEndingsTest {
         check(cell, check);
       }
       for (Process process : processes) {
-        kill(process);
+        ProcessTree.kill(process);
       }
     }
   }
@@ -223,7 +223,7 @@ class RealEndingsTest {
       switch (ending) {
         case "error", "exit" -> process.getOutputStream().close();
         case "trap" -> signal(-process.pid(), "TERM");
-        case "KILL", "restart" -> kill(process);
+        case "KILL", "restart" -> ProcessTree.kill(process);
         case "freeze" -> freeze(place.agentOf(process));
         default -> signal(place.agentOf(process).pid(), ending);
       }
@@ -328,24 +328,11 @@ class RealEndingsTest {
     }
   }
 
-  /** Kills parents first, so that none records an end, and waits until all processes are gone. */
-  private static void kill(Process process) throws Exception {
-    List<ProcessHandle> commands = process.descendants().toList();
-    // Unlike a handle, an identity counts as gone even if nobody reaps the process.
-    List<String> identities =
-        commands.stream().flatMap(it -> ProcessTable.identity(it.pid()).stream()).toList();
-    process.toHandle().destroyForcibly();
-    process.waitFor();
-    commands.forEach(ProcessHandle::destroyForcibly);
-    SituationMaker.until(
-        "the commands have ended", () -> identities.stream().allMatch(ProcessTable::isGone));
-  }
-
   @AfterAll
   static void endAll() throws Exception {
     for (Process process : STARTED) {
       if (process.isAlive()) {
-        kill(process);
+        ProcessTree.kill(process);
       }
     }
   }

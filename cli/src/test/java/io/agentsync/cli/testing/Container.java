@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Runs a command in the namespaces that Docker gives a container. Each start has new ones, in which
@@ -64,6 +65,17 @@ public final class Container {
 
   private static Path inside(Path volume) {
     return volume.resolve("volume");
+  }
+
+  /**
+   * Kills a container that may be starting processes, and waits until all of them are gone. If
+   * {@code unshare} itself were killed, they would keep running for a moment after its exit.
+   */
+  public static void kill(Process container) {
+    while (container.isAlive()) {
+      container.children().forEach(ProcessHandle::destroyForcibly);
+      LockSupport.parkNanos(10_000_000);
+    }
   }
 
   /** Returns the first process of a container that has started. */

@@ -46,7 +46,7 @@ class ContainerTeamTest {
   }
 
   private static MemberBuild buildOf(String member) {
-    return (member.equals("scorer") ? MemberBuild.ofCommand() : MemberBuild.ofJava()).contained();
+    return member.equals("scorer") ? MemberBuild.ofCommand() : MemberBuild.ofJava();
   }
 
   private static List<Restart> restarts() {

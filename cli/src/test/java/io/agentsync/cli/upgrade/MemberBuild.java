@@ -10,12 +10,11 @@ import java.util.List;
  * How a member of a {@link MixedTeam} is started.
  *
  * @param member the command that starts a member, without its arguments
- * @param inContainer whether each start of the member gets a container
  */
-record MemberBuild(String name, List<String> member, boolean inContainer) {
+record MemberBuild(String name, List<String> member) {
 
   static MemberBuild ofJava() {
-    return new MemberBuild("Java", Tool.java(LedgerMember.class.getName()), false);
+    return new MemberBuild("Java", Tool.java(LedgerMember.class.getName()));
   }
 
   /** Returns a member that does the work of {@link LedgerMember} under {@code sync-diag phases}. */
@@ -23,10 +22,6 @@ record MemberBuild(String name, List<String> member, boolean inContainer) {
     String script = Path.of("src/test/resources/ledger-member.sh").toAbsolutePath().toString();
     List<String> member = new ArrayList<>(List.of("bash", script));
     member.addAll(Tool.java(Main.class.getName()));
-    return new MemberBuild("phases", member, false);
-  }
-
-  MemberBuild contained() {
-    return new MemberBuild(name + " in a container", member, true);
+    return new MemberBuild("phases", member);
   }
 }

@@ -21,9 +21,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Three processes, each a {@link LedgerMember} or a command that does the same work. Every wait
- * fails as soon as a member has worked out of turn or has exited by itself, and otherwise after a
- * minute.
+ * Three containers, each with a {@link LedgerMember} or a command that does the same work. Every
+ * wait fails as soon as a member has worked out of turn or has exited by itself, and otherwise
+ * after a minute.
  */
 final class MixedTeam implements AutoCloseable {
 
@@ -54,9 +54,7 @@ final class MixedTeam implements AutoCloseable {
   void start(String name, MemberBuild build) throws Exception {
     List<String> command = new ArrayList<>(build.member());
     command.addAll(List.of(name, store, directory.toString()));
-    if (build.inContainer()) {
-      command = Container.run(directory, command);
-    }
+    command = Container.run(directory, command);
     command.addAll(0, List.of("sh", "-c", "HOST_PID=$$ exec \"$@\"", "sh"));
     Path log = Files.createTempFile(directory, name, ".log");
     Process process =
@@ -81,8 +79,7 @@ final class MixedTeam implements AutoCloseable {
     Member member = Objects.requireNonNull(members.get(name));
     Process process = member.process();
     // Process.destroy would also close the standard input, which halts the member.
-    boolean toFirst = member.build().inContainer() && signal == Signal.TERM;
-    ProcessHandle handle = toFirst ? Container.first(process) : process.toHandle();
+    ProcessHandle handle = signal == Signal.TERM ? Container.first(process) : process.toHandle();
     assertThat(signal == Signal.TERM ? handle.destroy() : handle.destroyForcibly()).isTrue();
     assertThat(process.waitFor(1, TimeUnit.MINUTES)).as("%s has exited", name).isTrue();
     assertThat(process.exitValue()).isEqualTo(signal == Signal.TERM ? 143 : 137);
@@ -166,6 +163,6 @@ final class MixedTeam implements AutoCloseable {
 
   @Override
   public void close() {
-    members.values().forEach(it -> it.process().destroyForcibly().onExit().join());
+    members.values().forEach(it -> Container.kill(it.process()));
   }
 }

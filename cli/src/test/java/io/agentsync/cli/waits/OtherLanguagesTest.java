@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.testing.Container;
+import io.agentsync.cli.testing.ProcessTree;
 import io.agentsync.internal.directory.DirectoryEngine;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.machine.SystemTime;
@@ -46,8 +47,10 @@ class OtherLanguagesTest {
   private final List<Process> started = new ArrayList<>();
 
   @AfterEach
-  void killTheRest() {
-    started.forEach(Process::destroyForcibly);
+  void killTheRest() throws Exception {
+    for (Process process : started) {
+      ProcessTree.kill(process);
+    }
   }
 
   @Test
