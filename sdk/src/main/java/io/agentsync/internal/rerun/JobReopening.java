@@ -87,6 +87,7 @@ public record JobReopening(
       JournalName name,
       ReopenOperation operation,
       Set<String> workers,
+      Set<String> held,
       Optional<Integer> quorum,
       Optional<Instant> endedAt,
       Result expected) {}
@@ -328,7 +329,11 @@ public record JobReopening(
     }
     Optional<Integer> quorum =
         newest.plan().filter(it -> it.endRules().quorum()).flatMap(GatherPlan::atLeast);
-    return Optional.of(new Plan(name, operation, workers, quorum, endedAt, expected));
+    Set<String> held = new HashSet<>(newest.origins().heldWorkers());
+    if (purpose instanceof Drop drop) {
+      held.removeAll(drop.workers());
+    }
+    return Optional.of(new Plan(name, operation, workers, held, quorum, endedAt, expected));
   }
 
   private static Result expected(Step<Result> step, Gather newest) {
@@ -402,18 +407,21 @@ public record JobReopening(
         };
     Set<String> remaining = new TreeSet<>(plan.workers());
     remaining.removeAll(result.succeeded());
+    Set<String> held = new TreeSet<>(remaining);
+    held.retainAll(plan.held());
     return new Item(
         plan.name().id(),
         effect,
         result.attempt(),
         Names.sorted(result.succeeded()),
         Names.sorted(remaining),
+        Names.sorted(held),
         plan.quorum().filter(it -> it <= result.succeeded().size()),
         effect == Effect.REOPENED && plan.endedAt().isPresent()
             ? running(plan.name().id(), remaining)
             : Map.of(),
         Set.of(),
-        plan.workers().size() - remaining.size());
+        plan.workers().size() - remaining.size() + held.size());
   }
 
   /** Returns the processes of the workers that are still registered for a gather, and alive. */

@@ -33,11 +33,13 @@ public record ReopenReport(String job, boolean dryRun, List<Item> gathers) {
    * @param attempt the newest attempt after the call
    * @param succeeded the workers whose results are kept
    * @param remaining the workers without a result, as far as their names are known
+   * @param held those of them whose results a stop is holding back (JOB-16)
    * @param reachedQuorum the quorum of the attempt that was found, if these results reach it
    * @param running the remaining workers that have outlived the previous attempt, each with its
    *     process
    * @param endedLater the gathers whose results may be out of date once this one gains a result
-   * @param kept how many of the results belong to its last plan, and not to earlier inputs
+   * @param kept how many of the results, held or not, belong to its last plan, and not to earlier
+   *     inputs
    */
   public record Item(
       String id,
@@ -45,6 +47,7 @@ public record ReopenReport(String job, boolean dryRun, List<Item> gathers) {
       long attempt,
       Set<String> succeeded,
       Set<String> remaining,
+      Set<String> held,
       Optional<Integer> reachedQuorum,
       Map<String, String> running,
       Set<String> endedLater,
@@ -52,7 +55,7 @@ public record ReopenReport(String job, boolean dryRun, List<Item> gathers) {
 
     public Item before(Set<String> later) {
       return new Item(
-          id, effect, attempt, succeeded, remaining, reachedQuorum, running, later, kept);
+          id, effect, attempt, succeeded, remaining, held, reachedQuorum, running, later, kept);
     }
 
     /** Says which gathers may be out of date, if there are any. */
@@ -66,7 +69,7 @@ public record ReopenReport(String job, boolean dryRun, List<Item> gathers) {
 
     public Item as(Effect other) {
       return new Item(
-          id, other, attempt, succeeded, remaining, reachedQuorum, running, endedLater, kept);
+          id, other, attempt, succeeded, remaining, held, reachedQuorum, running, endedLater, kept);
     }
 
     /** Says which processes keep their workers from starting again, if there are any. */

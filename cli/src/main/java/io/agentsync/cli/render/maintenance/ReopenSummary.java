@@ -86,10 +86,12 @@ public record ReopenSummary(String store, ReopenReport report, UnaryOperator<Tex
 
   private CharSequence sentence(ReopenReport.Item gather) {
     String results = Phrases.count(gather.kept(), "result");
+    List<String> without =
+        gather.remaining().stream().filter(it -> !gather.held().contains(it)).toList();
     String remaining =
-        gather.remaining().isEmpty()
+        without.isEmpty()
             ? ""
-            : " No result from %s.".formatted(Phrases.first(gather.remaining(), MOST_NAMES));
+            : " No result from %s.".formatted(Phrases.first(without, MOST_NAMES));
     return switch (gather.effect()) {
       case REOPENED ->
           "%s %s as attempt %d, keeping %s.%s%s"
