@@ -1,6 +1,5 @@
 package io.agentsync.admin;
 
-import io.agentsync.admin.QuotedInputs.Input;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.model.report.FanOutStage;
 import io.agentsync.model.report.HealthProblem;
@@ -18,7 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,8 +25,9 @@ import java.util.stream.Stream;
 
 /**
  * Words a health problem for mails, Nagios and notifications, whose readers may have no access to
- * the store. A worker is called after the position of its input, and a quoted error loses the
- * inputs and whatever could be a key. This class is not thread-safe.
+ * the store. A worker is called after the position of its input, {@link PrivateErrors} give way to
+ * their summaries, and any other quote loses whatever could be a key. This class is not
+ * thread-safe.
  */
 public final class AlarmWording {
 
@@ -39,10 +39,19 @@ public final class AlarmWording {
    *
    * @param position counts from 1, and is 0 for an input that only an earlier run has had
    */
-  private record Worker(FanOutStage stage, int position, boolean failed, Input input) {
+  private record Worker(FanOutStage stage, int position, String agent) {
 
     boolean isStep() {
-      return stage.workers().size() == 1 && position == 1 && input.isLabel();
+      return stage.workers().size() == 1
+          && position == 1
+          && !stage.displayNames().containsKey(agent);
+    }
+
+    /** Returns whether its name says nothing about its input. */
+    private boolean isNamedAfterStage() {
+      String label = FanOutNames.withoutDigest(agent);
+      return label.equals(agent)
+          || WorkerNames.label(stage.id(), null).replaceFirst("-$", "").equals(label);
     }
 
     String name(Set<String> knownStages) {
@@ -56,22 +65,20 @@ public final class AlarmWording {
     }
 
     String word() {
-      return isStep() && input.text().isEmpty()
-          ? input.worker()
-          : FanOutNames.alias(input.worker(), position);
+      return isStep() && isNamedAfterStage() ? agent : FanOutNames.alias(agent, position);
     }
   }
 
   private final ShownNames names;
-  private final Map<Scope, List<WaitStatus>> stages;
+  private final Map<Scope, List<WaitStatus>> waits;
+  private final PrivateErrors errors;
   private final Map<Scope, Map<String, Worker>> workers = new HashMap<>();
 
   private AlarmWording(ShownNames names, Stream<WaitStatus> waits) {
     this.names = names;
-    this.stages =
-        waits
-            .filter(it -> it.stage().isPresent())
-            .collect(Collectors.groupingBy(WaitStatus::scope));
+    this.waits =
+        waits.filter(it -> it.scope().isJob()).collect(Collectors.groupingBy(WaitStatus::scope));
+    this.errors = new PrivateErrors(this.waits);
   }
 
   public static AlarmWording of(Collection<WaitStatus> waits) {
@@ -86,7 +93,7 @@ public final class AlarmWording {
             names,
             Stream.concat(
                 problem.pastWaits().stream(),
-                stages.getOrDefault(problem.run(), List.of()).stream()));
+                waits.getOrDefault(problem.run(), List.of()).stream()));
   }
 
   /** Returns a text about a problem, in which the library's own agents are "the program". */
@@ -100,20 +107,51 @@ public final class AlarmWording {
       return text;
     }
     List<Text.Part> parts = new ArrayList<>();
-    List<Worker> named = workersAmong(problem.scope(), problem.agents());
+    boolean ofAgent = problem.kind() == HealthProblem.Kind.AGENT;
+    Collection<String> named = ofAgent ? Set.of(problem.id()) : problem.agents();
+    Optional<String> ownReason = ofAgent ? errors.ownReason(problem) : Optional.empty();
     for (Text.Part part : text.parts()) {
       if (part instanceof Text.Agents agents) {
         List<Worker> listed = workersAmong(agents.scope(), agents.names());
-        named = listed.isEmpty() ? named : listed;
+        named = ofAgent ? named : agents.names();
         parts.add(listed.isEmpty() ? agents : byPosition(agents, listed, problem));
       } else if (part instanceof Text.Quote quote) {
-        String error = withoutInputs(quote.text(), problem.scope(), named);
-        parts.add(new Text.Quote(RandomStrings.mask(error, it -> isInName(it, problem))));
+        String shown = quote.text();
+        if (named.stream().anyMatch(it -> isPrivate(problem, it, quote))) {
+          shown = quote.summary() + ownReason.map("; "::concat).orElse("");
+          ownReason = Optional.empty();
+        }
+        parts.add(new Text.Quote(RandomStrings.mask(shown, it -> isInName(it, problem)), ""));
       } else {
         parts.add(part);
       }
     }
-    return new Text(parts);
+    return withoutEmptyQuotes(parts);
+  }
+
+  private boolean isPrivate(HealthProblem problem, String agent, Text.Quote quote) {
+    return !workersAmong(problem.scope(), List.of(agent)).isEmpty()
+        || errors.includes(problem, agent, quote.text());
+  }
+
+  /** Also removes the parentheses around such a quote, or the punctuation that introduces it. */
+  private static Text withoutEmptyQuotes(List<Text.Part> parts) {
+    List<Text.Part> kept = new ArrayList<>();
+    boolean inParentheses = false;
+    for (Text.Part part : parts) {
+      if (part instanceof Text.Quote quote && quote.text().isEmpty()) {
+        if (!kept.isEmpty() && kept.getLast() instanceof Text.Words(String before)) {
+          inParentheses = before.endsWith(" (");
+          kept.set(kept.size() - 1, new Text.Words(before.replaceFirst("(?: \\(|[:;] )$", "")));
+        }
+      } else {
+        boolean closes =
+            inParentheses && part instanceof Text.Words(String after) && after.startsWith(")");
+        kept.add(closes ? new Text.Words(part.toString().substring(1)) : part);
+        inParentheses = false;
+      }
+    }
+    return new Text(kept);
   }
 
   /** Returns the name of an agent as one word, which {@code excuse} and {@code explain} accept. */
@@ -124,7 +162,7 @@ public final class AlarmWording {
   private static Text.Agents byPosition(
       Text.Agents agents, List<Worker> listed, HealthProblem problem) {
     Map<String, String> shown = new HashMap<>();
-    listed.forEach(it -> shown.put(it.input().worker(), it.name(problem.ids())));
+    listed.forEach(it -> shown.put(it.agent(), it.name(problem.ids())));
     return agents.with(
         agents.scope(),
         agents.names().stream()
@@ -138,34 +176,6 @@ public final class AlarmWording {
         .anyMatch(it -> it.contains(run));
   }
 
-  /** A program's error, even outside the job, may pass on the errors of the failed workers. */
-  private String withoutInputs(String error, Scope scope, List<Worker> named) {
-    if (!scope.isJob()) {
-      return QuotedInputs.replace(
-          error, List.of(), inputs(failed(stages.keySet().stream().filter(this::hasFailures))));
-    }
-    return QuotedInputs.replace(
-        error,
-        inputs(named.isEmpty() ? failed(Stream.of(scope)) : named),
-        inputs(workersOf(scope).values()));
-  }
-
-  private boolean hasFailures(Scope job) {
-    return Objects.requireNonNull(stages.get(job)).stream().anyMatch(it -> !failed(it).isEmpty());
-  }
-
-  private List<Worker> failed(Stream<Scope> jobs) {
-    return jobs.flatMap(it -> workersOf(it).values().stream()).filter(Worker::failed).toList();
-  }
-
-  private static Set<String> failed(WaitStatus stage) {
-    return stage.gather().map(it -> it.failures().keySet()).orElse(Set.of());
-  }
-
-  private static List<Input> inputs(Collection<Worker> some) {
-    return some.stream().map(Worker::input).toList();
-  }
-
   private List<Worker> workersAmong(Scope scope, Collection<String> agents) {
     Map<String, Worker> known = workersOf(scope);
     List<Worker> found = new ArrayList<>();
@@ -175,7 +185,7 @@ public final class AlarmWording {
         found.add(worker);
       } else if (!known.isEmpty() && isDroppedWorker(scope, agent)) {
         FanOutStage any = known.values().iterator().next().stage();
-        found.add(new Worker(any, 0, false, Input.of(any, agent)));
+        found.add(new Worker(any, 0, agent));
       }
     }
     return found;
@@ -191,21 +201,19 @@ public final class AlarmWording {
   }
 
   private Map<String, Worker> workersOf(Scope job) {
-    return workers.computeIfAbsent(job, it -> read(stages.getOrDefault(it, List.of())));
+    return workers.computeIfAbsent(job, it -> read(waits.getOrDefault(it, List.of())));
   }
 
   private static Map<String, Worker> read(List<WaitStatus> waits) {
     Map<String, Worker> all = new LinkedHashMap<>();
-    for (WaitStatus wait : waits) {
-      FanOutStage stage = wait.stage().orElseThrow();
-      Set<String> failed = failed(wait);
+    for (FanOutStage stage : waits.stream().flatMap(it -> it.stage().stream()).toList()) {
       int position = 0;
       for (String it : stage.order()) {
         position++;
-        all.putIfAbsent(it, new Worker(stage, position, failed.contains(it), Input.of(stage, it)));
+        all.putIfAbsent(it, new Worker(stage, position, it));
       }
       for (String it : stage.former()) {
-        all.putIfAbsent(it, new Worker(stage, 0, false, Input.of(stage, it)));
+        all.putIfAbsent(it, new Worker(stage, 0, it));
       }
     }
     return all;

@@ -99,7 +99,7 @@ public final class HealthReports {
         causes.add(names.show(problem.message()).toString());
       } else {
         String errors =
-            problem.errors().values().stream().map("; "::concat).collect(Collectors.joining());
+            problem.errors().values().stream().map(it -> "; " + it).collect(Collectors.joining());
         (problem.fails().isPresent() ? failures : causes)
             .add(
                 names.show(Text.of(problem.subject(), ": ", problem.message(), errors)).toString());

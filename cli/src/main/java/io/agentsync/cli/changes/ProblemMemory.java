@@ -50,9 +50,13 @@ final class ProblemMemory implements AutoCloseable {
   /**
    * The content of the file.
    *
-   * @param masked whether its texts are fit for a mail; earlier releases did not save this field
+   * @param masked whether its texts lack keys and the names of inputs
+   * @param summarized whether they lack the errors of workers. Earlier releases did not save these
+   *     fields.
    */
-  record Saved(int version, Memory memory, boolean masked) {}
+  record Saved(int version, Memory memory, boolean masked, boolean summarized) {}
+
+  record SavedMasked(Memory memory, boolean masked) {}
 
   record SavedUnmasked(Memory memory) {}
 
@@ -174,6 +178,14 @@ final class ProblemMemory implements AutoCloseable {
   private Memory memoryIn(String text) {
     try {
       return json.read(text, Saved.class).memory();
+    } catch (IllegalArgumentException withErrors) {
+      return earlierMemoryIn(text);
+    }
+  }
+
+  private Memory earlierMemoryIn(String text) {
+    try {
+      return UnmaskedTexts.removeFromJobs(json.read(text, SavedMasked.class).memory());
     } catch (IllegalArgumentException unmasked) {
       return UnmaskedTexts.removeFrom(unmaskedMemoryIn(text));
     }
@@ -194,7 +206,7 @@ final class ProblemMemory implements AutoCloseable {
    * @throws CommandException if the file cannot be written; the next check then reports them again
    */
   void save(Memory memory) {
-    String text = json.write(new Saved(VERSION, memory, true));
+    String text = json.write(new Saved(VERSION, memory, true, true));
     try {
       new StateFile(file).write(text);
     } catch (CommandException e) {

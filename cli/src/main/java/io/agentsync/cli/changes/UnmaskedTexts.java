@@ -11,8 +11,11 @@ import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.FanOutNames;
 import io.agentsync.model.text.Programs;
+import io.agentsync.model.text.Scope;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,18 +33,32 @@ final class UnmaskedTexts {
   private UnmaskedTexts() {}
 
   static Memory removeFrom(Memory saved) {
+    return remove(saved, any -> true);
+  }
+
+  /** Does the same for a release whose texts can only be private if they are about a job. */
+  static Memory removeFromJobs(Memory saved) {
+    return remove(saved, Scope::isJob);
+  }
+
+  private static Memory remove(Memory saved, Predicate<Scope> isPrivate) {
+    UnaryOperator<Alarm> reduce =
+        it -> isPrivate.test(it.subject().name().scope()) ? reduced(it) : it;
     Map<String, Reason> reasons = new TreeMap<>(saved.reasons());
     reasons.replaceAll((key, it) ->
-        new Reason(it.at(), it.details(), it.scopes(), it.repeats(), reduced(it.latest())));
+        it.scopes().isEmpty() || it.scopes().stream().anyMatch(isPrivate)
+            ? new Reason(it.at(), it.details(), it.scopes(), it.repeats(), reduced(it.latest()))
+            : it);
     return new Memory(
         saved.checked(),
         saved.entries().stream()
-            .map(it -> new Entry(it.key(), it.state(), reduced(it.alarm())))
+            .map(it -> new Entry(it.key(), it.state(), reduce.apply(it.alarm())))
             .toList(),
         saved.failures(),
         reasons,
         saved.alarms().stream()
-            .map(it -> new OpenAlarm(reduced(it.alarm()), it.keys(), it.blamed(), it.earlier()))
+            .map(
+                it -> new OpenAlarm(reduce.apply(it.alarm()), it.keys(), it.blamed(), it.earlier()))
             .toList());
   }
 

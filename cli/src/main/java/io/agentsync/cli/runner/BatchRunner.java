@@ -9,7 +9,6 @@ import io.agentsync.cli.invocation.TypedArguments;
 import io.agentsync.internal.command.CommandFailure;
 import io.agentsync.internal.machine.CommandProcesses;
 import io.agentsync.internal.machine.ProcessProbe;
-import io.agentsync.model.Durations;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.QuietCommand;
@@ -225,10 +224,7 @@ public final class BatchRunner implements AutoCloseable {
         throw tooLarge
             ? new CommandFailure(
                 WorkerFailure.reported("printed too much"), UnusableOutput.TOO_LARGE)
-            : failure(
-                WorkerFailure.reported(
-                    "timed out after " + Durations.format(limits.timeout()) + where),
-                output.detail(TIMED_OUT));
+            : CommandFailure.timedOut(limits.timeout(), where, output.detail(TIMED_OUT));
       }
       boolean complete = output.finish();
       // A command may answer the signal by exiting with 0, halfway through its output.

@@ -284,14 +284,7 @@ final class ExecWorker {
   }
 
   static String describe(int exitCode) {
-    return "exited with code "
-        + exitCode
-        + switch (exitCode) {
-          case 124 -> " (usually from timeout)";
-          case ExitCodes.CANNOT_RUN -> " (the command could not be run)";
-          case ExitCodes.NOT_FOUND -> " (command not found)";
-          default -> ExitCodes.signal(exitCode).map(" (%s)"::formatted).orElse("");
-        };
+    return ExitCodes.describe(exitCode);
   }
 
   private void fail(Runnable delivery) {

@@ -198,12 +198,12 @@ class ChangesTest {
   void aFailureThatIsRetriedBeforeTheStoreIsFirstReadIsReported() {
     check();
     String[] gather = {"gather", "g", "--agent", "lead", "--from", "w", "--job", "j"};
-    tool.run("deliver", "g", "--agent", "w", "--fail", "no quota", "--job", "j");
+    tool.run("deliver", "g", "--agent", "w", "--fail", "HTTP 429", "--job", "j");
     tool.run(gather);
     tool.run("reopen", "--job", "j");
     tool.run("deliver", "g", "--agent", "w", "--job", "j");
     tool.run(gather);
-    assertThat(check().out()).contains("no quota", "since retried or cleaned up");
+    assertThat(check().out()).contains("HTTP 429", "since retried or cleaned up");
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.agentsync.SyncJob;
 import io.agentsync.cli.testing.PastedCommand;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.GatherFailedException;
+import io.agentsync.model.WorkerFailure;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +31,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What leaves the store as a mail, a line for Nagios or a notification has no inputs or keys. */
+/**
+ * What leaves the store as a mail, a line for Nagios or a notification has no inputs, keys or
+ * errors of workers.
+ */
 @Tag("needs-time")
 @Timeout(60)
 @DisabledOnOs(OS.WINDOWS)
@@ -101,7 +106,9 @@ class PrivateAlarmsTest {
   }
 
   private void failBatch() {
-    Tool.Ran ran = batch("case $1 in J*) echo \"Error: " + KEY + " for $1\" >&2; exit 1;; esac");
+    Tool.Ran ran =
+        batch(
+            "case $1 in J*) echo \"ValueError: HTTP 422: " + KEY + " for $1\" >&2; exit 1;; esac");
     assertThat(ran.code()).as(ran.err()).isEqualTo(1);
   }
 
@@ -113,7 +120,7 @@ class PrivateAlarmsTest {
   void anInputOfABatchGoesByItsPosition() throws IOException {
     failBatch();
 
-    assertAlarmsSay("input 2 has failed (exited with code 1: Error: *** for [input])");
+    assertAlarmsSay("input 2 has failed (exited with code 1: ValueError, HTTP 422)");
   }
 
   @Test
@@ -122,15 +129,14 @@ class PrivateAlarmsTest {
         job.fanOut("labels", TICKETS, String.class, (me, it) -> it.equals(TICKET) ? refuse(it) : "")
             .awaitOutcome();
 
-    assertAlarmsSay("input 2 has failed (threw java.lang.IllegalStateException: bad [input]: ***)");
+    assertAlarmsSay("input 2 has failed (threw java.lang.IllegalStateException)");
   }
 
   @Test
-  void manyFailedInputsAreAllReplaced() throws IOException {
+  void noErrorOfManyFailedInputsIsQuoted() throws IOException {
     var _ = batch("echo \"Error: no $1\" >&2; exit ${#1}");
 
-    assertThat(alarms())
-        .allSatisfy(it -> assertThat(it).contains("Error: no [input]").doesNotContain(PRIVATE));
+    assertAlarmsSay("has failed (exited with code ");
   }
 
   @Test
@@ -139,26 +145,115 @@ class PrivateAlarmsTest {
             job.step("label", TICKET, String.class, Duration.ofMinutes(1), (me, it) -> refuse(it)))
         .isInstanceOf(GatherFailedException.class);
 
-    assertAlarmsSay("label has failed (threw java.lang.IllegalStateException: bad [input]: ***)");
+    assertAlarmsSay("label has failed (threw java.lang.IllegalStateException)");
   }
 
   @Test
-  void theErrorOfAShellStepIsMasked() throws IOException {
+  void aShellStepHasOnlyItsExitCode() throws IOException {
     var _ = tool.run("step", "fetch", "--job=j", "sh", "-c", "echo Error: " + KEY + " >&2; exit 1");
 
-    assertAlarmsSay("fetch has failed (exited with code 1: Error: ***)");
+    assertAlarmsSay("fetch has failed (exited with code 1)");
   }
 
   @Test
-  void theErrorOfTheProgramLosesTheInputsOfItsStages() throws IOException {
+  void aWorkerUnderExecHasOnlyItsExitCode_evenWithoutALead() throws IOException {
+    var _ =
+        tool.run(
+            "exec", "w", "--job=j", "--deliver-to=g", "sh", "-c", "echo Error: Jane >&2; exit 3");
+
+    assertAlarmsSay("has failed (exited with code 3)");
+  }
+
+  @Test
+  void aReasonThatAWorkerReportsIsLeftOut_evenIfItReadsLikeATimeout() throws IOException {
+    job.synchronizer().gathers().fail("g", "w", WorkerFailure.reported("timed out after Jane"));
+    var _ = run("gather g --job j --agent lead --from w --timeout 1m");
+
+    assertAlarmsSay("w has failed: g failed");
+  }
+
+  @Test
+  void theTimeoutOfACommandIsNamed() throws IOException {
+    var _ =
+        tool.reading(
+            new ByteArrayInputStream("30".getBytes(UTF_8)),
+            "fanout labels --job j --timeout 100ms -- sleep".split(" ", -1));
+
+    assertAlarmsSay("input 1 has failed (timed out after 100ms)");
+  }
+
+  /** Runs a program that calls a step twice, and then throws. */
+  private void failProgram(boolean firstCallFails, String error) {
+    AtomicBoolean fails = new AtomicBoolean(firstCallFails);
     assertThatThrownBy(() ->
             job.resume(lead -> {
-              var _ = job.fanOut("labels", TICKETS, String.class, (me, it) -> "").await();
-              return refuse(TICKET);
+              for (int call = 0; call < 2; call++) {
+                try {
+                  var _ =
+                      job.step(
+                          "label",
+                          TICKET,
+                          String.class,
+                          Duration.ofMinutes(1),
+                          (me, it) -> fails.getAndSet(false) ? refuse(it) : "");
+                } catch (GatherFailedException handled) {
+                  // The next call retries the step.
+                }
+              }
+              throw new IllegalStateException(error);
             }))
+        .hasMessage(error);
+  }
+
+  @Test
+  void aProgramHasOnlyItsClassIfAWorkerHasFailed_evenIfTheRetryHasSucceeded() throws IOException {
+    failProgram(true, TICKET);
+
+    assertAlarmsSay("threw java.lang.IllegalStateException");
+  }
+
+  @Test
+  void aProgramKeepsItsErrorIfNoWorkerOfItsRunHasFailed() throws IOException {
+    failProgram(true, TICKET);
+    failProgram(false, "upload refused: " + KEY);
+
+    assertAlarmsSay("threw java.lang.IllegalStateException: upload refused: ***");
+  }
+
+  @Test
+  void anAgentOutsideTheJobHasOnlyItsClassIfItsStageHasFailed() throws IOException {
+    assertThatThrownBy(() ->
+            sync.agent("outer")
+                .run(me -> {
+                  failBatch();
+                  refuse(TICKET);
+                }))
         .isInstanceOf(IllegalStateException.class);
 
-    assertAlarmsSay("threw java.lang.IllegalStateException: bad [input]");
+    assertThat(output("stats --changes"))
+        .contains("agent outer: has failed (threw java.lang.IllegalStateException)")
+        .doesNotContain(PRIVATE);
+  }
+
+  @Test
+  void anyOtherAgentOutsideTheJobKeepsItsError() {
+    failBatch();
+    var _ =
+        tool.run("exec", "alone", "--keep-stderr", "sh", "-c", "echo Error: no disk >&2; exit 1");
+
+    assertThat(output("stats --changes")).contains("Error: no disk");
+  }
+
+  @Test
+  void aMemberKeepsItsError_evenIfAWorkerOfItsJobHasFailed() {
+    failBatch();
+    var _ =
+        tool.run(
+            Tool.plus(
+                "phases p --job j --agent ann --with ann,bob --timeout 1m -- sh -c".split(" ", -1),
+                "echo Error: no disk >&2; exit 1"));
+
+    assertThat(output("stats --changes")).contains("Error: no disk");
   }
 
   /** Leaves the second worker running, in a step that should take a second. */
@@ -183,13 +278,14 @@ class PrivateAlarmsTest {
   }
 
   @Test
-  void aHungWorkerGoesByItsPosition() throws Exception {
+  void aHungWorkerGoesByItsPosition_withoutItsAction() throws Exception {
     hang();
     tool = tool.at(Instant.now().plus(Duration.ofMinutes(5)));
 
     assertThat(output("stats --changes --warn-after 1m"))
         .contains("input 2")
-        .doesNotContain(PRIVATE);
+        .doesNotContain(PRIVATE)
+        .doesNotContain("labeling", "()");
   }
 
   @Test
@@ -252,7 +348,7 @@ class PrivateAlarmsTest {
   void theHtmlReportMasksTheKey(String command) {
     failBatch();
 
-    assertThat(output(command + " -o html")).contains("Error: ***").doesNotContain("madeup");
+    assertThat(output(command + " -o html")).contains("HTTP 422: ***").doesNotContain("madeup");
   }
 
   @ParameterizedTest

@@ -172,7 +172,7 @@ class JobEndingsTest {
     softly.assertThat(cell(mail.subjects())).as("mail").isEqualTo(row.cell("mail"));
     softly.assertThat(cell(mail.subcommands())).as("suggests").isEqualTo(row.cell("suggests"));
     if (!mail.subjects().isEmpty()) {
-      checkWords(row, mail.text(), "mail");
+      checkWords(row, mail.text(), "mail", true);
     }
     followAdvice(row, mail, tool, "mail");
   }
@@ -226,11 +226,19 @@ class JobEndingsTest {
   }
 
   private void checkWords(EndingRow row, String screen, String what) {
-    for (String words : row.words()) {
+    checkWords(row, screen, what, false);
+  }
+
+  private void checkWords(EndingRow row, String screen, String what, boolean isMail) {
+    for (String cell : row.words()) {
+      boolean isPrivate = cell.startsWith("(");
+      String words = isPrivate ? cell.substring(1, cell.length() - 1) : cell;
+      boolean wanted = !(isPrivate && isMail);
+      String fault = wanted ? "lacks" : "has";
       softly
           .assertThat(PrintedAlarms.shows(screen, words))
-          .withFailMessage(() -> "[%s] lacks \"%s\":%n%s".formatted(what, words, screen))
-          .isTrue();
+          .withFailMessage(() -> "[%s] %s \"%s\":%n%s".formatted(what, fault, words, screen))
+          .isEqualTo(wanted);
     }
   }
 

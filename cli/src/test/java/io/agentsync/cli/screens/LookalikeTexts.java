@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 final class LookalikeTexts {
 
   private static final Pattern END = Pattern.compile("Q\\s*(\\d+)\\s*\\[|]\\s*Q\\s*(\\d++)(?!\\[)");
-  private static final Pattern MASK = Pattern.compile("\\s*(?:\\[input]|\\*{3})");
+  private static final Pattern MASK = Pattern.compile("\\s*\\*{3}");
   private static final Pattern CUT = Pattern.compile("\\s*(?:\\.\\s*\\.|…|~)");
 
   private final Random random;

@@ -14,26 +14,35 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A release has saved inputs and keys in the state file of {@code stats --changes}, and no later
- * mail has them. {@code sample-private-changes.sh} has recorded the file and its store.
+ * Releases have saved inputs, keys and the errors of workers in the state file of {@code stats
+ * --changes}, and no later mail has them. {@code sample-private-changes.sh} has recorded the files
+ * and their stores.
  */
 @NeedsProc
+@ParameterizedClass
+@ValueSource(strings = {"86683622", "caa94d0b"})
 class ReleasedPrivateChangesTest {
 
-  private static final Path RECORDED = Path.of("src/test/resources/changes/86683622");
+  private final Path recorded;
 
   @TempDir private Path directory;
   private Tool tool;
   private Instant lastCheck;
 
+  ReleasedPrivateChangesTest(String release) {
+    recorded = Path.of("src/test/resources/changes", release);
+  }
+
   @BeforeEach
   void restore() throws IOException {
     Path store = directory.toRealPath().resolve("store");
-    RecordedStore.copyTree(RECORDED.resolve("store"), store);
-    RecordedStore.restoreState(RECORDED.resolve("state"), store, directory);
-    lastCheck = Instant.parse(Files.readString(RECORDED.resolve("time.txt")).strip());
+    RecordedStore.copyTree(recorded.resolve("store"), store);
+    RecordedStore.restoreState(recorded.resolve("state"), store, directory);
+    lastCheck = Instant.parse(Files.readString(recorded.resolve("time.txt")).strip());
     tool =
         Tool.in(
             Map.of("AGENT_SYNC_STORE", store.toString(), "XDG_STATE_HOME", directory.toString()));
@@ -53,7 +62,7 @@ class ReleasedPrivateChangesTest {
   }
 
   @Test
-  void theAllClearsNameOnlyTheirSubjects() {
+  void theAllClearsQuoteNothingPrivate() {
     assertThat(mailAfter(Duration.ofMinutes(10))).isEmpty();
     Tool operator = after(Duration.ofMinutes(15));
     assertThat(operator.run("deregister", "alone").code()).isZero();
@@ -61,13 +70,13 @@ class ReleasedPrivateChangesTest {
 
     assertThat(mailAfter(Duration.ofMinutes(20)))
         .contains("No longer counts: agent alone: ", "counts: sync point labels (job monday): ")
-        .doesNotContain("Jane", "madeup");
+        .doesNotContain("Jane", "madeup", "may not read");
   }
 
   @Test
   void aRepeatThatWasHeldBackNamesOnlyItsSubject() {
     assertThat(mailAfter(Duration.ofHours(13)))
         .contains("Again (1 time since the last report): sync point labels (job tuesday): ")
-        .doesNotContain("Jane", "madeup");
+        .doesNotContain("Jane", "madeup", "may not read");
   }
 }

@@ -220,7 +220,12 @@ public final class GatherRecordCodec {
             Optional.empty());
     Optional<String> limit =
         in.find("limit") instanceof String name ? Optional.of(name) : Optional.empty();
-    return Optional.of(new StoredFailure(failure, Limit.read(limit, failure.message())));
+    return Optional.of(
+        new StoredFailure(
+            failure,
+            Limit.read(limit, failure.message()),
+            in.find("own") instanceof String words ? Optional.of(words) : Optional.empty(),
+            Boolean.TRUE.equals(in.find("stop"))));
   }
 
   private static GatherPlan plan(FieldReader in) throws DamagedRecordException {
@@ -332,7 +337,8 @@ public final class GatherRecordCodec {
     WorkerFailure failure = stored.failure();
     out.begin("failure").put("message", failure.message());
     out.put("exception", failure.exception()).put("exitCode", failure.exitCode());
-    out.put("limit", Limit.write(stored.limit(), failure.message())).end();
+    out.put("limit", Limit.write(stored.limit(), failure.message()));
+    out.put("own", stored.ownWords()).putIfTrue("stop", stored.stop()).end();
   }
 
   private static FieldWriter begin(FieldWriter out, String kind, GatherRecord record) {

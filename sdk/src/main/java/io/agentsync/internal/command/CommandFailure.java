@@ -1,9 +1,11 @@
 package io.agentsync.internal.command;
 
 import io.agentsync.internal.syncpoint.StoredFailure;
+import io.agentsync.model.Durations;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.UnusableOutput;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -18,9 +20,23 @@ public final class CommandFailure extends Exception {
   private final transient Optional<String> reasonToGiveUp;
   private final transient Optional<UnusableOutput> unusable;
 
-  /** Creates the failure of a command that has printed nothing. */
+  /** Creates the failure of a command that has printed nothing, in words that quote no input. */
   public CommandFailure(String message) {
-    this(WorkerFailure.reported(message), ErrorDetail.NONE, Optional.empty());
+    this(StoredFailure.own(WorkerFailure.reported(message)));
+  }
+
+  /**
+   * Returns the failure of a command that has run out of time.
+   *
+   * @param where the words that say what it was waiting for, which may name its input
+   */
+  public static CommandFailure timedOut(Duration limit, String where, ErrorDetail detail) {
+    String late = "timed out after " + Durations.format(limit);
+    return new CommandFailure(
+        StoredFailure.of(WorkerFailure.reported(late + where)).withOwnWords(late),
+        detail,
+        Optional.empty(),
+        Optional.empty());
   }
 
   /**
@@ -33,15 +49,24 @@ public final class CommandFailure extends Exception {
     this(StoredFailure.of(failure), detail, reasonToGiveUp, Optional.empty());
   }
 
-  /** Creates the failure of a command whose work is paid for, but cannot be used. */
+  /**
+   * Creates the failure of a command whose work is paid for, but cannot be used. Its message quotes
+   * no input.
+   */
   public CommandFailure(WorkerFailure failure, UnusableOutput why) {
-    this(StoredFailure.of(failure), ErrorDetail.NONE, Optional.empty(), Optional.of(why));
+    this(StoredFailure.own(failure), ErrorDetail.NONE, Optional.empty(), Optional.of(why));
   }
 
   /** Like the other form, with the exception by which its output was refused. */
   public CommandFailure(WorkerFailure failure, UnusableOutput why, Throwable refusal) {
     this(
-        StoredFailure.after(refusal, failure),
+        StoredFailure.after(refusal, failure)
+            .withOwnWords(
+                switch (why) {
+                  case TOO_LARGE -> "its output was too large";
+                  case NOT_TEXT -> "its output was not UTF-8 text";
+                  case INPUT_EDITED -> "its file was changed while its command was running";
+                }),
         ErrorDetail.NONE,
         Optional.empty(),
         Optional.of(why));

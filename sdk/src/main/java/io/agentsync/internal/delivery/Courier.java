@@ -360,9 +360,7 @@ public final class Courier {
             failure.exception(),
             failure.exitCode(),
             failure.cause());
-    Content content =
-        new Content(
-            Optional.empty(), 0, Optional.of(new StoredFailure(stored, given.limit())), detail);
+    Content content = new Content(Optional.empty(), 0, Optional.of(given.with(stored)), detail);
     return route.arrivals().attempt(id, worker, () -> send(content));
   }
 

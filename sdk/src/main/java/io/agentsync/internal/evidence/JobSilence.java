@@ -84,7 +84,7 @@ record JobSilence(Scope job, AgentFacts agents, Moment now) {
                 HealthProblem.Type.QUIET_PROGRAM,
                 name,
                 holdsUpNext ? Severity.WARNING : Severity.INFO,
-                Text.quote(message))
+                Text.quote(message, message))
             .evidence(
                 Text.quote(
                     agents.activity(program.agentId()).flatMap(Silence::evidence).orElse("")))

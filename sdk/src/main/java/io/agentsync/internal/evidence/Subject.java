@@ -28,6 +28,7 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.GatherWorkers;
 import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
@@ -250,7 +251,11 @@ public record Subject(
             .or(() -> newest)
             .flatMap(it -> Desertions.of(name.id(), scope(), it))
             .map(it -> it.to(audience)),
-        withdrawals());
+        withdrawals(),
+        gather()
+            .filter(any -> scope().isJob())
+            .map(it -> it.queries().forAlarms(FanOutStages.isFanOut(name.id(), it)))
+            .orElse(GatherWorkers.NONE));
   }
 
   private List<Withdrawals> withdrawals() {

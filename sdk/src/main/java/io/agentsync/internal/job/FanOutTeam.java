@@ -273,7 +273,7 @@ final class FanOutTeam implements Need {
         worker,
         () ->
             worker.skip(
-                StoredFailure.of(
+                StoredFailure.own(
                     FanOutWorker.notStarted("its decorator returned without running it"))));
   }
 

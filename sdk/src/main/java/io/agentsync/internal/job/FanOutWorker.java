@@ -268,8 +268,8 @@ final class FanOutWorker {
       return;
     }
     StackTraceElement[] stack = thread.getStackTrace();
-    String message =
-        "timed out after %s %s".formatted(Durations.format(limit), HungThread.place(thread, stack));
+    String late = "timed out after " + Durations.format(limit);
+    String message = late + " " + HungThread.place(thread, stack);
     TimeoutException hang = new TimeoutException("The worker " + message);
     hang.setStackTrace(stack);
     thrown = Optional.of(hang);
@@ -280,12 +280,13 @@ final class FanOutWorker {
             block.log(hang);
             failInPlace(
                 StoredFailure.of(
-                    new WorkerFailure(
-                        WorkerFailure.Kind.FAILED,
-                        message,
-                        Optional.of(TimeoutException.class.getName()),
-                        Optional.empty(),
-                        Optional.empty())),
+                        new WorkerFailure(
+                            WorkerFailure.Kind.FAILED,
+                            message,
+                            Optional.of(TimeoutException.class.getName()),
+                            Optional.empty(),
+                            Optional.empty()))
+                    .withOwnWords(late),
                 Failures.detail(hang));
           } finally {
             reported.complete(true);

@@ -8,6 +8,7 @@ import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.ResultType;
+import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.access.ModelInternals;
 import io.agentsync.model.report.OversizedResult;
 import io.agentsync.model.report.UnusableOutput;
@@ -185,6 +186,7 @@ final class ResultCheck {
   }
 
   private static Optional<StoredFailure> notStarted(String reason, Optional<Limit> limit) {
-    return Optional.of(new StoredFailure(FanOutWorker.notStarted(reason), limit));
+    WorkerFailure failure = FanOutWorker.notStarted(reason);
+    return Optional.of(new StoredFailure(failure, limit).withOwnWords(failure.message()));
   }
 }

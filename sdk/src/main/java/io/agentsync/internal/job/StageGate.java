@@ -260,10 +260,11 @@ public final class StageGate {
         (stop.doubted().contains(at) ? doubted : others).add(courier(workers.get(at)));
       }
     }
-    Courier.failAll(doubted, StoredFailure.of(failure(stop)));
+    Courier.failAll(doubted, StoredFailure.ofStop(failure(stop)));
     Courier.failAll(
         others,
-        StoredFailure.of(FanOutWorker.notStarted("other results of the stage may be outdated")));
+        StoredFailure.ofStop(
+            FanOutWorker.notStarted("other results of the stage may be outdated")));
     lead.awaitOutcome();
   }
 
@@ -276,7 +277,9 @@ public final class StageGate {
     try {
       JoinedAgent.join(context, agent, role, Set.of(), worksOn)
           .<Boolean, CommandFailure>runAndClose(me -> {
-            worksOn.ifPresent(any -> courier(agent).fail(WorkerFailure.reported(stored)));
+            worksOn.ifPresent(any ->
+                courier(agent)
+                    .fail(StoredFailure.ofStop(WorkerFailure.reported(stored)), ErrorDetail.NONE));
             throw new CommandFailure(
                 WorkerFailure.exited(REFUSED, stored),
                 ErrorDetail.ofStderr(stored, Optional.of(stored)),

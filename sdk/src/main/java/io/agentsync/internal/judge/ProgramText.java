@@ -1,9 +1,11 @@
 package io.agentsync.internal.judge;
 
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.text.ErrorSummary;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Programs;
 import java.util.List;
@@ -19,18 +21,37 @@ public record ProgramText(Program program, List<JobWait> leftBehind) {
   /** Returns the words that follow "its program", such as {@code died during findings}. */
   public String failure() {
     if (program.ending() instanceof Ending.Died died) {
-      String process =
-          program.agent().info().flatMap(AgentInfo::process).map(" (%s)"::formatted).orElse("");
-      return "died"
-          + during().orElse("")
-          + process
-          + Programs.afterDeath(program.agent().deathsInARow())
-          + died.action().map("; last reported: "::concat).orElse("");
+      return death() + died.action().map("; last reported: "::concat).orElse("");
     }
     return thrown()
         .map(it -> "threw " + it.error())
         .orElseGet(
             () -> "ended with " + failed().flatMap(Ending.Failed::action).orElse("an error"));
+  }
+
+  /** Returns the same without its last action, and with only the summary of its error. */
+  public String summary() {
+    if (program.ending() instanceof Ending.Died) {
+      return death();
+    }
+    return thrown()
+        .map(it -> ErrorSummary.of("threw " + it.error()))
+        .or(() ->
+            failed()
+                .flatMap(Ending.Failed::action)
+                .flatMap(StoredReasons::exitCode)
+                .map(it -> "ended with exit code " + it))
+        .filter(it -> !it.isEmpty())
+        .orElse("ended with an error");
+  }
+
+  private String death() {
+    String process =
+        program.agent().info().flatMap(AgentInfo::process).map(" (%s)"::formatted).orElse("");
+    return "died"
+        + during().orElse("")
+        + process
+        + Programs.afterDeath(program.agent().deathsInARow());
   }
 
   /** Returns what a command has printed, which those words leave out. */

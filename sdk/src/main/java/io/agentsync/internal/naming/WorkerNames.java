@@ -30,6 +30,7 @@ public final class WorkerNames {
   /** The most inputs of a fan-out. Their IDs fit into the lead's record. */
   public static final int MOST = 15_000;
 
+  private static final String STOP = "stop:";
   private static final int LONGEST_LABEL = 24;
   private static final Pattern ACCENTS = Pattern.compile("\\p{M}");
   private static final Pattern WORD = Pattern.compile("[A-Za-z0-9]+");
@@ -50,8 +51,12 @@ public final class WorkerNames {
 
   /** Returns the agent whose failure stands for a stop of a stage that has run again since. */
   public static String ofStop(String gatherId) {
-    String name = "stop:" + gatherId;
-    return Names.allowed(name) ? name : "stop:" + id(gatherId);
+    String name = STOP + gatherId;
+    return Names.allowed(name) ? name : STOP + id(gatherId);
+  }
+
+  public static boolean isOfStop(String agent) {
+    return agent.startsWith(STOP);
   }
 
   /** Digests any input. Only this object recognizes the parts that cannot be read. */
@@ -86,11 +91,6 @@ public final class WorkerNames {
    */
   static String idOf(String gatherId, String digest, int occurrence) {
     return id(gatherId, digest, String.valueOf(occurrence));
-  }
-
-  /** Returns whether a worker is the first that a gather has had for an input. */
-  public static boolean isOf(String gatherId, String worker, InputDigest input) {
-    return idIn(worker).equals(idOf(gatherId, input.text(), 1));
   }
 
   /** Returns the ID at the end of a name, or the whole name if it has none. */

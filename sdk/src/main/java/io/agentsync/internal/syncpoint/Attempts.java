@@ -2,12 +2,15 @@ package io.agentsync.internal.syncpoint;
 
 import io.agentsync.model.Delivery.Status;
 import io.agentsync.model.Moment;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -28,6 +31,12 @@ final class Attempts {
 
   /** When the gather's first attempt began, even if that attempt has been trimmed. */
   final Moment began;
+
+  /** When a worker last delivered a failure, or was lost. */
+  Optional<Instant> lastFailure = Optional.empty();
+
+  /** When workers have failed because their stage had stopped (JOB-16). */
+  final NavigableSet<Instant> stops = new TreeSet<>();
 
   private final List<Gather> all = new ArrayList<>();
   private final long first;
@@ -51,6 +60,13 @@ final class Attempts {
     Attempts earlier = new Attempts(first, began, inputs);
     earlier.all.addAll(all.subList(0, all.indexOf(attempt)));
     return earlier;
+  }
+
+  void noteFailure(StoredFailure failure, Instant at) {
+    lastFailure = Optional.of(at);
+    if (failure.stop()) {
+      stops.add(at);
+    }
   }
 
   long nextNumber() {

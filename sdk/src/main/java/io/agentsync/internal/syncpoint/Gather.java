@@ -512,6 +512,8 @@ public final class Gather extends Generation {
     Optional<StoredFailure> failure = fits ? record.failure() : Optional.of(record.refusal());
     if (failure.isEmpty()) {
       origins().held.remove(worker);
+    } else {
+      attempts.noteFailure(failure.get(), record.at().wall());
     }
     if (failure.isEmpty() && !record.origin().isEmpty() && !results.hasResultOf(worker)) {
       origins().add(worker, record.origin());
@@ -608,6 +610,7 @@ public final class Gather extends Generation {
   void lose(Lose record) {
     if (isAwaited(record.agent()) && startOf(record.agent()).equals(record.start())) {
       fail(record.agent(), WorkerFailure.of(LOST, record.reason()));
+      attempts.lastFailure = Optional.of(record.at().wall());
       counted(record.op(), record.at(), Optional.empty());
     }
   }

@@ -6,8 +6,11 @@ import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Moment;
+import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.GatherWorkers;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -162,6 +165,61 @@ public final class GatherQueries {
         .storedFailures()
         .forEach((worker, stored) -> stored.limit().ifPresent(it -> limits.put(worker, it)));
     return limits;
+  }
+
+  /** Returns the library's own words for the failures that have some, by worker. */
+  Map<String, String> ownReasons() {
+    Map<String, String> reasons = new TreeMap<>();
+    gather
+        .storedFailures()
+        .forEach((worker, stored) -> stored.ownReason().ifPresent(it -> reasons.put(worker, it)));
+    return reasons;
+  }
+
+  /** Returns what alarms have to know about the workers. */
+  public GatherWorkers forAlarms(boolean isStage) {
+    Set<String> names = new TreeSet<>();
+    if (!isStage) {
+      names.addAll(gather.lastLed().orElse(gather).spec().required());
+      earlierAndThis().forEach(it -> names.addAll(it.workersSeen.keySet()));
+    }
+    Stream<Instant> timeouts =
+        earlierAndThis()
+            .flatMap(it -> it.end().stream())
+            .filter(it -> it.outcome() == SyncOutcome.TIMED_OUT)
+            .map(it -> it.at().wall());
+    return new GatherWorkers(
+        names,
+        ownReasons(),
+        gather.storedFailures().entrySet().stream()
+            .filter(it -> it.getValue().stop())
+            .min(Comparator.comparing(it -> !gather.origins().held.containsKey(it.getKey())))
+            .flatMap(it -> it.getValue().ownWords()),
+        Stream.concat(attempts.lastFailure.stream(), timeouts).max(Comparator.naturalOrder()));
+  }
+
+  /** Returns whether the stage has stopped in this attempt, and nothing else has gone wrong. */
+  public boolean hasOnlyStopped() {
+    Map<String, StoredFailure> failures = gather.storedFailures();
+    return failures.values().stream().anyMatch(StoredFailure::stop)
+        && failures.entrySet().stream().noneMatch(it -> isFault(it.getKey(), it.getValue()));
+  }
+
+  /** Returns whether the stage has stopped in a period, even if that stop has been cleared. */
+  public boolean hasStoppedBetween(Instant from, Instant to) {
+    Instant first = attempts.stops.ceiling(from);
+    return first != null && !first.isAfter(to);
+  }
+
+  /** A script that a stop has ended does not start its other workers. */
+  private boolean isFault(String worker, StoredFailure stored) {
+    return switch (stored.failure().kind()) {
+      case FAILED, LOST, UNREADABLE -> !stored.stop();
+      case MISSING ->
+          gather.startOf(worker).isPresent()
+              && gather.end().orElseThrow().outcome() == SyncOutcome.TIMED_OUT;
+      case EXCUSED -> false;
+    };
   }
 
   /** Returns the details of the failures that count, sorted by worker. */

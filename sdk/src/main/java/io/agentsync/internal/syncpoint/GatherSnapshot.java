@@ -42,6 +42,7 @@ import java.util.stream.Collectors;
  * @param collectors the number of leads that have received the outcome
  * @param plan what the first lead asked for; empty before it has come
  * @param limits the limits on results because of which workers have failed
+ * @param ownReasons the library's own words for failures, by worker
  * @param inputOrder the workers in the order of their inputs; empty if none is recorded
  * @param renewed whether its lead renews the deadline (G-16)
  * @param accepted the failures that the job's program has accepted (JOB-12)
@@ -69,6 +70,7 @@ public record GatherSnapshot(
     Optional<GatherPlan> plan,
     Map<String, ErrorDetail> errorDetails,
     Map<String, Limit> limits,
+    Map<String, String> ownReasons,
     List<String> inputOrder,
     boolean renewed,
     Map<String, StoredFailure> accepted,
@@ -108,6 +110,7 @@ public record GatherSnapshot(
         plan,
         errorDetails,
         limits,
+        ownReasons,
         inputOrder,
         renewed,
         accepted,
@@ -165,6 +168,7 @@ public record GatherSnapshot(
         gather.plan(),
         gather.queries().errorDetails(),
         gather.queries().limits(),
+        gather.queries().ownReasons(),
         gather.inputOrder(),
         gather.eachWithin().isPresent(),
         gather.queries().acceptedFailures(),

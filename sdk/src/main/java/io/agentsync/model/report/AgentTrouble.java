@@ -1,6 +1,7 @@
 package io.agentsync.model.report;
 
 import io.agentsync.model.Severity;
+import io.agentsync.model.text.ErrorSummary;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param died whether it has ended without recording anything
  * @param deaths how many of its last runs in a row have ended that way
  * @param message the words that follow its name
+ * @param summary the same without its action, and with only the {@link ErrorSummary} of its error
  * @param errorLine the error that its command has printed, which the message leaves out
  * @param clue its error in any case or, if it has failed and none is stored, where to look for it
  * @param messageHasClue whether the clue is an exception or a status, which the message shows
@@ -39,6 +41,7 @@ public record AgentTrouble(
     int deaths,
     Severity severity,
     String message,
+    String summary,
     Optional<String> errorLine,
     Optional<String> clue,
     boolean messageHasClue,
@@ -91,6 +94,8 @@ public record AgentTrouble(
       return this;
     }
     boolean counts = endedAt.orElse(now).plus(DROP_COUNTS).isAfter(now);
+    String words =
+        (died ? "died" : "had not finished its phase") + ", and its team has dropped this guest";
     return new AgentTrouble(
         id,
         worksIn,
@@ -101,9 +106,8 @@ public record AgentTrouble(
         died,
         deaths,
         Severity.WARNING,
-        died
-            ? "died, and its team has dropped this guest"
-            : "had not finished its phase, and its team has dropped this guest",
+        words,
+        words,
         Optional.empty(),
         Optional.empty(),
         /* messageHasClue= */ false,
@@ -117,6 +121,7 @@ public record AgentTrouble(
 
   AgentTrouble diedDuring(WaitStatus wait) {
     String stage = wait.status().syncId();
+    String words = "died during " + stage + Programs.afterDeath(deaths);
     return new AgentTrouble(
         id,
         worksIn,
@@ -127,7 +132,8 @@ public record AgentTrouble(
         died,
         deaths,
         severity,
-        "died during " + stage + Programs.afterDeath(deaths),
+        words,
+        words,
         errorLine,
         clue,
         messageHasClue,

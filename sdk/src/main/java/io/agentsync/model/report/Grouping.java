@@ -261,12 +261,13 @@ public final class Grouping {
     Explanation first = same.get(0);
     Set<String> workers = new TreeSet<>();
     same.forEach(it -> workers.addAll(it.agents()));
+    String summary = first.message().quotes().findFirst().map(Text.Quote::summary).orElse("");
     return first.toBuilder()
         .agents(workers)
         .message(
             Text.format(
                 "%d workers have failed at %s (%s)",
-                workers.size(), first.syncId(), Text.quote(first.gist())))
+                workers.size(), first.syncId(), Text.quote(first.gist(), summary)))
         .evidence(Text.agents(workers))
         .runningAgain(Optional.empty())
         .build();

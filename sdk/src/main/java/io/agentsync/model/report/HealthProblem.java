@@ -64,7 +64,7 @@ public record HealthProblem(
     Optional<Instant> endedAt,
     Set<String> marks,
     Set<String> blamed,
-    Map<String, String> errors,
+    Map<String, Text.Quote> errors,
     List<Culprit> culprits,
     boolean withdrawn,
     Optional<HeldUp> heldUp,
@@ -289,7 +289,7 @@ public record HealthProblem(
   public Set<String> details() {
     Set<String> keys = new TreeSet<>();
     agents.forEach(it -> keys.add("agent " + SameReason.ofAgent(it, run)));
-    errors.values().forEach(it -> keys.add("error " + SameReason.ofError(it, run)));
+    errors.values().forEach(it -> keys.add("error " + SameReason.ofError(it.text(), run)));
     return keys;
   }
 }

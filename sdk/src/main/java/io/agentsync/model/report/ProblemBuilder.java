@@ -32,7 +32,7 @@ public final class ProblemBuilder {
   private Optional<Instant> endedAt = Optional.empty();
   private Set<String> marks = Set.of();
   private Set<String> blamed = Set.of();
-  private Map<String, String> errors = Map.of();
+  private Map<String, Text.Quote> errors = Map.of();
   private List<Culprit> culprits = List.of();
   private boolean withdrawn;
   private Optional<HeldUp> heldUp = Optional.empty();
@@ -195,7 +195,7 @@ public final class ProblemBuilder {
     return this;
   }
 
-  public ProblemBuilder errors(Map<String, String> value) {
+  public ProblemBuilder errors(Map<String, Text.Quote> value) {
     errors = value;
     return this;
   }

@@ -34,6 +34,7 @@ import java.util.Set;
  *     than {@code status}
  * @param withdrawals one entry for each completed generation in which agents gave up and, while the
  *     wait is open, for any other
+ * @param workers empty except for a gather in a job
  */
 public record WaitStatus(
     SyncStatus status,
@@ -51,7 +52,8 @@ public record WaitStatus(
     Optional<Team> team,
     Sleeps sleeps,
     Optional<Desertion> desertion,
-    List<Withdrawals> withdrawals) {
+    List<Withdrawals> withdrawals,
+    GatherWorkers workers) {
 
   /**
    * The agents whose last act here was to give up in one generation.
@@ -83,7 +85,8 @@ public record WaitStatus(
         Optional.of(its),
         sleeps,
         desertion,
-        withdrawals);
+        withdrawals,
+        workers);
   }
 
   /** Returns the same wait, whose team knows which of its members have crashed. */
@@ -121,7 +124,8 @@ public record WaitStatus(
         team,
         sleeps,
         desertion,
-        withdrawals);
+        withdrawals,
+        workers);
   }
 
   public WaitStatus(
@@ -146,7 +150,8 @@ public record WaitStatus(
         Optional.empty(),
         Sleeps.NONE,
         Optional.empty(),
-        List.of());
+        List.of(),
+        GatherWorkers.NONE);
   }
 
   /** Says whether anyone still needs the agents that are missing. */
@@ -197,7 +202,8 @@ public record WaitStatus(
         team,
         sleeps,
         desertion,
-        withdrawals);
+        withdrawals,
+        workers);
   }
 
   /** Returns the wait in its newest generation, even if that is deserted (SP-6). */
@@ -225,7 +231,8 @@ public record WaitStatus(
         team,
         sleeps,
         desertion,
-        withdrawals);
+        withdrawals,
+        workers);
   }
 
   /** Returns the desertion of the generation that {@code status} describes. */

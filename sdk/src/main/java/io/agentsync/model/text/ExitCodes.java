@@ -11,6 +11,7 @@ public final class ExitCodes {
 
   public static final int NOT_FOUND = 127;
 
+  private static final int TIMED_OUT = 124;
   private static final int SIGNAL_BASE = 128;
   private static final int LAST_SIGNAL = 31;
   private static final int SIGINT = 2;
@@ -64,6 +65,18 @@ public final class ExitCodes {
         "killed by "
             + signalName(code).orElse("signal " + (code - SIGNAL_BASE))
             + (mayMeanOutOfMemory(code) ? ", possibly for lack of memory" : ""));
+  }
+
+  /** Returns words such as {@code exited with code 127 (command not found)}. */
+  public static String describe(int code) {
+    Optional<String> meaning =
+        switch (code) {
+          case TIMED_OUT -> Optional.of("usually from timeout");
+          case CANNOT_RUN -> Optional.of("the command could not be run");
+          case NOT_FOUND -> Optional.of("command not found");
+          default -> signal(code);
+        };
+    return "exited with code " + code + meaning.map(" (%s)"::formatted).orElse("");
   }
 
   /** The kernel and container runtimes use SIGKILL when memory runs out. */

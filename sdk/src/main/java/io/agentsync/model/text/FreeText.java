@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -83,17 +82,6 @@ public final class FreeText {
       List<String> parts = List.of(stored.substring(head.length()).split("…", -1));
       return name.endsWith(parts.get(parts.size() - 1)) && parts.stream().allMatch(name::contains);
     };
-  }
-
-  /** What a display name has kept of a long text, before and after the middle that it has lost. */
-  public record Ends(String head, String tail) {}
-
-  /** Returns the ends of a display name, unless it is whole. */
-  public static Optional<Ends> endsOf(String displayName) {
-    int tail = tailOf(displayName);
-    return tail == displayName.length()
-        ? Optional.empty()
-        : Optional.of(new Ends(truncate(displayName, DISPLAYED_HEAD), displayName.substring(tail)));
   }
 
   /** Returns the index of the end that a display name has kept, or its length if it is whole. */

@@ -5,9 +5,6 @@ import java.util.regex.Pattern;
 /** Recognizes the error with which a service refuses a call because it has had too many. */
 public final class RateLimits {
 
-  /** Rules out a match that is the beginning of a longer word, a number or a file name. */
-  private static final String ENDS = "(?![\\w/\\\\]|[.-]\\w)";
-
   private static final String WORDS =
       "rate[ _-]?limit(?:s|ed|ing)?|too[ _]?many[ _]?requests|resource[ _]?exhausted|rate exceeded";
 
@@ -16,25 +13,13 @@ public final class RateLimits {
       "(?:%s|throttling)_?(?:error|exception|(?:exceeded|reached)(?:error|exception)?)"
           .formatted(WORDS);
 
-  /** The word before the number that makes it a status, unlike in "line 429" or "KeyError: 429". */
-  private static final String BEFORE_STATUS =
-      "\\b(?:http(?:/[\\d.]+)?|(?:http|status|response|error)[ _]?(?:code|status)|status|code"
-          + "|response|returned|responded with|failed with|got|received)"
-          + "|(?<!key|index|value|bounds|found|file|assertion)(?:error|exception)"
-          + "|^|\\bcode \\d+:";
-
-  /** Rules out a count, as in "got 429 bytes". */
-  private static final String NO_UNIT = "(?! [a-z]+s\\b)";
-
   private static final Pattern RATE_LIMIT =
       Pattern.compile(
           String.join(
               "|",
-              "(?<![\\w/\\\\-])(?:" + WORDS + ")" + ENDS,
-              "(?<![/\\\\])" + ERROR_NAME + ENDS,
-              "(?:" + BEFORE_STATUS + ")[ :=\"'(\\[]{0,4}429" + ENDS + NO_UNIT,
-              " [(\\[]429[)\\]]",
-              "\\b429 (?:client )?(?:error|status|response)\\b"),
+              "(?<![\\w/\\\\-])(?:" + WORDS + ")" + HttpStatuses.ENDS,
+              "(?<![/\\\\])" + ERROR_NAME + HttpStatuses.ENDS,
+              HttpStatuses.pattern("429")),
           Pattern.CASE_INSENSITIVE);
 
   /** A limit that lasts for the rest of the day or longer. */

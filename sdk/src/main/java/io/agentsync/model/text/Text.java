@@ -57,8 +57,12 @@ public record Text(List<Part> parts) implements CharSequence {
     }
   }
 
-  /** Text from a user or a user's program, such as an error, an action or an input. */
-  public record Quote(String text) implements Part {
+  /**
+   * Text from a user or a user's program, such as an error, an action or an input.
+   *
+   * @param summary what an alarm says instead if the text may be private; empty to leave it out
+   */
+  public record Quote(String text, String summary) implements Part {
     @Override
     public String toString() {
       return text;
@@ -157,7 +161,12 @@ public record Text(List<Part> parts) implements CharSequence {
   }
 
   public static Text quote(String text) {
-    return text.isEmpty() ? EMPTY : new Text(List.of(new Quote(text)));
+    return quote(text, "");
+  }
+
+  /** Quotes a text that has a {@linkplain Quote#summary summary}. */
+  public static Text quote(String text, String summary) {
+    return text.isEmpty() ? EMPTY : new Text(List.of(new Quote(text, summary)));
   }
 
   /** Quotes a text on one line. */
@@ -229,7 +238,8 @@ public record Text(List<Part> parts) implements CharSequence {
 
   /** Changes what this text quotes, for example to put an error on one line. */
   public Text mapQuotes(UnaryOperator<String> change) {
-    return map(part -> part instanceof Quote it ? new Quote(change.apply(it.text)) : part);
+    return map(
+        part -> part instanceof Quote it ? new Quote(change.apply(it.text), it.summary) : part);
   }
 
   /** Shortens this text as a string. The parts and the names that stay whole stay what they are. */
@@ -265,9 +275,13 @@ public record Text(List<Part> parts) implements CharSequence {
     return parts.stream().filter(Agents.class::isInstance).map(Agents.class::cast);
   }
 
+  public Stream<Quote> quotes() {
+    return parts.stream().filter(Quote.class::isInstance).map(Quote.class::cast);
+  }
+
   /** Returns whether this text quotes a user's text, such as an error. */
   public boolean hasQuote() {
-    return parts.stream().anyMatch(Quote.class::isInstance);
+    return quotes().findAny().isPresent();
   }
 
   @Override

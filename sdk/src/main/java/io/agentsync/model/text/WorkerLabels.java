@@ -21,7 +21,7 @@ public final class WorkerLabels {
   private static final int SHORTEST_DIGEST = 2;
 
   /** A label of this length may be only the beginning of a name. */
-  public static final int CUT_LABEL = 23;
+  private static final int CUT_LABEL = 23;
 
   private static final int LONGEST_IN_LIST = 60;
 

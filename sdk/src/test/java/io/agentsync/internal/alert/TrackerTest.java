@@ -165,6 +165,7 @@ class TrackerTest {
             0,
             Severity.ERROR,
             "threw",
+            "threw",
             Optional.empty(),
             Optional.empty(),
             false,

@@ -15,7 +15,7 @@ class TextTest {
   @Test
   void aFormatKeepsThePartsOfItsValues() {
     assertThat(Text.format("%s failed %d times", Text.quote("x"), 2).parts())
-        .containsExactly(new Text.Quote("x"), new Text.Words(" failed 2 times"));
+        .containsExactly(new Text.Quote("x", ""), new Text.Words(" failed 2 times"));
   }
 
   @Test

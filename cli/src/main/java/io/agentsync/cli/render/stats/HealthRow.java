@@ -134,7 +134,7 @@ public record HealthRow(HealthProblem problem, Text id, Text reason, boolean pro
     return Text.join(
         "",
         problem.errors().entrySet().stream()
-            .filter(it -> shown.add(SameReason.ofError(it.getValue(), problem.run())))
+            .filter(it -> shown.add(SameReason.ofError(it.getValue().text(), problem.run())))
             .limit(MOST_ERRORS)
             .map(it ->
                 Text.of(
@@ -143,7 +143,9 @@ public record HealthRow(HealthProblem problem, Text id, Text reason, boolean pro
                         ? ""
                         : Text.of(agent(problem.run(), it.getKey()), ": "),
                     Text.quote(
-                        FreeText.truncate(it.getValue(), LONGEST_ERROR).replaceAll("\\s+", " "))))
+                        FreeText.truncate(it.getValue().text(), LONGEST_ERROR)
+                            .replaceAll("\\s+", " "),
+                        it.getValue().summary())))
             .toList());
   }
 

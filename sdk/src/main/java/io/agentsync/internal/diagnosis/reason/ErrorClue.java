@@ -14,6 +14,8 @@ import java.util.Optional;
  *     not stored
  * @param rateLimited whether this is one of several workers that have hit a rate limit; derived
  *     from their deliveries, and not stored
+ * @param ownReason the library's own words for a worker's failure; from its delivery, and not
+ *     stored
  * @param gaveUp whether the exception is only the timeout with which the agent gave up a wait
  */
 public record ErrorClue(
@@ -21,6 +23,7 @@ public record ErrorClue(
     Stderr stderr,
     Optional<String> signal,
     boolean rateLimited,
+    Optional<String> ownReason,
     boolean gaveUp) {
   public static final ErrorClue NONE = new ErrorClue(Optional.empty(), Stderr.NONE);
 
@@ -36,7 +39,7 @@ public record ErrorClue(
   }
 
   public ErrorClue(Optional<String> frame, Stderr stderr, boolean gaveUp) {
-    this(frame, stderr, Optional.empty(), false, gaveUp);
+    this(frame, stderr, Optional.empty(), false, Optional.empty(), gaveUp);
   }
 
   /** Returns SIGINT or SIGTERM, if that signal has ended a worker's command. */
@@ -44,9 +47,11 @@ public record ErrorClue(
     return failure.exitCode().filter(ExitCodes::isRequestToStop).flatMap(ExitCodes::signalName);
   }
 
-  public static ErrorClue of(WorkerFailure failure, ErrorDetail detail, boolean rateLimited) {
+  public static ErrorClue of(
+      WorkerFailure failure, ErrorDetail detail, boolean rateLimited, Optional<String> ownReason) {
     ErrorClue clue = of(detail);
-    return new ErrorClue(clue.frame, clue.stderr, stopSignal(failure), rateLimited, clue.gaveUp);
+    return new ErrorClue(
+        clue.frame, clue.stderr, stopSignal(failure), rateLimited, ownReason, clue.gaveUp);
   }
 
   public static ErrorClue of(ErrorDetail detail) {

@@ -260,7 +260,9 @@ public final class JournalCauses {
     ErrorDetail detail = gather.errorDetails().getOrDefault(worker, ErrorDetail.NONE);
     boolean reported = failure.exitCode().isEmpty() && failure.exception().isEmpty();
     if (root == null || reported || root.agents().isEmpty() || root.agents().contains(worker)) {
-      ErrorClue clue = ErrorClue.of(failure, detail, rateLimited);
+      ErrorClue clue =
+          ErrorClue.of(
+              failure, detail, rateLimited, Optional.ofNullable(gather.ownReasons().get(worker)));
       Optional<Limit> limit = Optional.ofNullable(gather.limits().get(worker));
       return RootCause.of(StoredReasons.ofDelivery(failure.message(), limit, clue), Set.of(worker));
     }

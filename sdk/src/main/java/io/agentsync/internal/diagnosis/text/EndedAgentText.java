@@ -21,6 +21,7 @@ import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.model.report.FailureOrigin;
+import io.agentsync.model.text.ErrorSummary;
 import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.RateLimits;
@@ -315,14 +316,20 @@ public record EndedAgentText(CauseText text) {
   /** Returns a command's error line for the headline, unless a signal has ended the command. */
   private static Text printed(Death death) {
     return death instanceof Exited exited && !ExitCodes.isSignal(exited.code())
-        ? error(" (%s)", exited.error())
+        ? error(
+            " (%s)", exited.error(), exited.error().map(it -> ErrorSummary.of(exited.code(), it)))
         : Text.EMPTY;
   }
 
   private static Text error(String words, Optional<String> error) {
+    return error(words, error, Optional.empty());
+  }
+
+  private static Text error(String words, Optional<String> error, Optional<String> ownReason) {
     return error
         .filter(it -> !it.isEmpty())
-        .map(it -> Text.format(words, Text.quote(CauseFacts.error(it))))
+        .map(it -> Text.quote(CauseFacts.error(it), ownReason.orElseGet(() -> ErrorSummary.of(it))))
+        .map(it -> Text.format(words, it))
         .orElse(Text.EMPTY);
   }
 
@@ -397,7 +404,12 @@ public record EndedAgentText(CauseText text) {
     Text error =
         reason instanceof ArrivedFailed
             ? text.say(" (%s)", reason.error())
-            : error(" (%s)", reason.error());
+            : error(
+                " (%s)",
+                reason.error(),
+                reason instanceof ResultTooLarge it
+                    ? Optional.of(it.limit().words())
+                    : reason.clue().ownReason());
     return new Wording(
         text.headline(Text.of(text.have(), " failed", error)),
         evidence,

@@ -81,7 +81,7 @@ record UnknownAgentText(CauseText text) {
 
   private Wording notStartedAgain(NotStartedAgain reason) {
     return new Wording(
-        Text.of(notSeen(), text.say(" at %s", text.cause().gather())),
+        Text.of(notSeen(), text.cause().gather().map(" at "::concat).orElse("")),
         Text.format(
             "%s was last seen%s%s%s%s",
             text.first(),

@@ -8,6 +8,7 @@ import io.agentsync.model.report.Culprit.Condition;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.ProblemBuilder;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.ErrorSummary;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
@@ -48,14 +49,21 @@ public final class AgentProblems {
         endedAt.isEmpty()
             || (agent.worksIn().isJob() && !isDrop && !Programs.standsForProgram(agent.id()));
     return new ProblemBuilder(
-            agent.type(), agent.name(), agent.severity(), Text.of(Text.quote(agent.message()), run))
+            agent.type(),
+            agent.name(),
+            agent.severity(),
+            Text.of(Text.quote(agent.message(), agent.summary()), run))
         .trouble(agent)
         .run(agent.worksIn())
         .code(agent.reason())
         .marks(Set.of(agent.mark()))
         .blamed(Set.of(agent.id()))
         .endedAt(endedAt)
-        .errors(agent.clueBesidesMessage().map(it -> Map.of(agent.id(), it)).orElse(Map.of()))
+        .errors(
+            agent
+                .clueBesidesMessage()
+                .map(it -> Map.of(agent.id(), ErrorSummary.quote(it)))
+                .orElse(Map.of()))
         .culprits(lasts ? List.of(Culprit.of(agent)) : List.of())
         .build();
   }
@@ -65,14 +73,14 @@ public final class AgentProblems {
    * or not anyone is waiting.
    */
   static HealthProblem withErrors(HealthProblem problem, Map<ScopedName, AgentTrouble> troubled) {
-    Map<String, String> errors = new TreeMap<>(problem.errors());
+    Map<String, Text.Quote> errors = new TreeMap<>(problem.errors());
     // The headline of a death quotes the error only if a command has printed it and then exited.
     boolean died = problem.cause().filter(it -> it.kind() == CauseKind.DIED).isPresent();
     if (died && !problem.message().hasQuote()) {
       for (String id : problem.agents()) {
         AgentTrouble agent = troubled.get(ScopedName.ofAgent(id, problem.scope()));
         if (agent != null && agent.since().isBefore(problem.failedAt().orElse(Instant.MAX))) {
-          agent.clue().ifPresent(it -> errors.put(id, it));
+          agent.clue().ifPresent(it -> errors.put(id, ErrorSummary.quote(it)));
         }
       }
     }

@@ -22,6 +22,7 @@ import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.SameReason;
 import io.agentsync.model.report.TeamStanding;
 import io.agentsync.model.report.TeamTies;
+import io.agentsync.model.text.ErrorSummary;
 import io.agentsync.model.text.ExitCodes;
 import io.agentsync.model.text.FreeText;
 import java.time.Instant;
@@ -51,6 +52,7 @@ final class AgentTroubles {
         agent.deathsInARow(),
         Severity.ERROR,
         text.failure(),
+        text.summary(),
         text.errorLine(),
         text.errorLine(),
         /* messageHasClue= */ false,
@@ -112,6 +114,7 @@ final class AgentTroubles {
         error.isPresent() || ending.isFailure() ? Severity.ERROR : Severity.WARNING,
         // The exceptions of this library have several lines.
         FreeText.inOneLine(message),
+        error.isEmpty() ? FreeText.inOneLine(message) : summary(error.get()),
         error.flatMap(Ending.Failed::printed),
         error.flatMap(AgentTroubles::clue).map(FreeText::inOneLine),
         error.filter(it -> it.printed().isEmpty() && !hasOnlyExitCode(it)).isPresent(),
@@ -123,6 +126,12 @@ final class AgentTroubles {
         teamsOf(agent));
   }
 
+  private static String summary(Ending.Failed failed) {
+    String error = failed.thrown().map(it -> "threw " + it.error()).or(failed::action).orElse("");
+    String facts = ErrorSummary.of(error);
+    return "has failed" + (facts.isEmpty() ? "" : " (" + facts + ")");
+  }
+
   /** Describes a crash loop by its latest crash, so that it is recognized as the same problem. */
   static AgentTrouble ofLoop(JobAgent agent, List<RegistrationPeriod> crashes, Instant now) {
     RegistrationPeriod latest = crashes.get(0);
@@ -130,13 +139,13 @@ final class AgentTroubles {
     Optional<AgentInfo> info = latest.current() ? agent.info() : Optional.empty();
     AgentTrouble last =
         of(new JobAgent(agent.name(), agent.scope(), List.of(latest), info), Concern.UNHEALTHY);
-    String how = last.died() ? "died" : last.message();
-    String message =
-        "keeps crashing: it has died or failed %d times in a row%s; the last time, it %s"
-            .formatted(
-                crashes.size(),
-                CrashLoops.runningAgain(agent, now),
-                EndingKind.of(latest, info) == EndingKind.EXIT ? "called System.exit" : how);
+    Optional<String> withoutError =
+        EndingKind.of(latest, info) == EndingKind.EXIT
+            ? Optional.of("called System.exit")
+            : Optional.of("died").filter(any -> last.died());
+    String loop =
+        "keeps crashing: it has died or failed %d times in a row%s; the last time, it "
+            .formatted(crashes.size(), CrashLoops.runningAgain(agent, now));
     return new AgentTrouble(
         agent.name(),
         agent.scope(),
@@ -147,7 +156,8 @@ final class AgentTroubles {
         /* died= */ false,
         0,
         Severity.ERROR,
-        message,
+        loop + withoutError.orElse(last.message()),
+        loop + withoutError.orElse(last.summary()),
         last.errorLine(),
         last.clue(),
         last.messageHasClue(),

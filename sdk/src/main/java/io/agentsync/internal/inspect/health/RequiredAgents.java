@@ -18,6 +18,7 @@ import io.agentsync.model.report.Culprit.Condition;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.ProblemBuilder;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.ErrorSummary;
 import io.agentsync.model.text.NearNames;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
@@ -65,9 +66,13 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
 
   private HealthProblem problem(
       String id, Condition condition, Optional<Instant> stoppedAt, String message) {
+    return problem(id, condition, stoppedAt, Text.quote(message, message));
+  }
+
+  private HealthProblem problem(
+      String id, Condition condition, Optional<Instant> stoppedAt, Text message) {
     ScopedName name = ScopedName.ofAgent(id, scope);
-    return new ProblemBuilder(
-            HealthProblem.Type.AGENT_DOWN, name, Severity.ERROR, Text.quote(message))
+    return new ProblemBuilder(HealthProblem.Type.AGENT_DOWN, name, Severity.ERROR, message)
         .run(Scope.NONE)
         .stoppedAt(stoppedAt)
         .culprits(List.of(new Culprit(name, condition, "", true, stoppedAt)))
@@ -78,11 +83,11 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
   private static HealthProblem withError(
       HealthProblem missing, Map<ScopedName, AgentTrouble> troubled) {
     boolean crashed = missing.culprits().get(0).condition() == Condition.CRASHED;
-    Map<String, String> errors =
+    Map<String, Text.Quote> errors =
         Optional.ofNullable(troubled.get(missing.scopedName()))
             .filter(it -> !crashed || (!it.messageHasClue() && it.errorLine().isEmpty()))
             .flatMap(AgentTrouble::clue)
-            .map(it -> Map.of(missing.id(), it))
+            .map(it -> Map.of(missing.id(), ErrorSummary.quote(it)))
             .orElse(Map.of());
     return AgentProblems.withErrors(missing.toBuilder().errors(errors).build(), troubled);
   }
@@ -124,11 +129,13 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
       String words = "is not running: it stopped or was deregistered %s ago";
       return problem(id, Condition.MISSING, Optional.of(agent.lastSign()), words.formatted(ago));
     }
-    String how =
+    Text how =
         error(ending)
-            .map(it -> "failed %s ago: %s".formatted(ago, CauseFacts.line(it)))
-            .orElse("died, and was last seen %s ago".formatted(ago));
-    return problem(id, Condition.CRASHED, Optional.empty(), "is not running: it " + how);
+            .map(it ->
+                Text.format(
+                    "failed %s ago: %s", ago, Text.quote(CauseFacts.line(it), ErrorSummary.of(it))))
+            .orElse(Text.format("died, and was last seen %s ago", ago));
+    return problem(id, Condition.CRASHED, Optional.empty(), Text.of("is not running: it ", how));
   }
 
   private static Optional<String> error(Ending ending) {

@@ -77,7 +77,7 @@ public record RequiredCapabilities(StoreView store, TimeSource time, Scope scope
             HealthProblem.Type.CAPABILITY,
             ScopedName.ofAgent("capability " + capability, scope),
             Severity.ERROR,
-            Text.quote(message))
+            Text.quote(message, message))
         .run(Scope.NONE)
         .stoppedAt(enoughUntil(capability, least - running.size(), running))
         .build();

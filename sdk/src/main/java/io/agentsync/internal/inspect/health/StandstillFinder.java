@@ -142,8 +142,8 @@ final class StandstillFinder {
   }
 
   private static ProblemBuilder stuck(
-      HealthProblem.Type type, AgentEntry agent, Severity severity, String message, String remedy) {
-    return new ProblemBuilder(type, agent.name(), severity, Text.quote(message))
+      HealthProblem.Type type, AgentEntry agent, Severity severity, Text message, String remedy) {
+    return new ProblemBuilder(type, agent.name(), severity, message)
         .remedy(Text.of(remedy))
         .run(agent.worksIn())
         .stuck(List.of(agent.name()));
@@ -158,7 +158,12 @@ final class StandstillFinder {
         .thread()
         .filter(it -> it.state() == ThreadEvidence.State.DEADLOCKED)
         .map(it ->
-            stuck(HealthProblem.Type.DEADLOCKED, agent, Severity.ERROR, it.describe(), remedy)
+            stuck(
+                    HealthProblem.Type.DEADLOCKED,
+                    agent,
+                    Severity.ERROR,
+                    Text.quote(it.describe(), "its thread is deadlocked"),
+                    remedy)
                 .build());
   }
 
@@ -178,6 +183,9 @@ final class StandstillFinder {
                 CauseFacts.line(step.action()),
                 Phrases.since(end, now),
                 Silence.evidence(activity).map("; "::concat).orElse(""));
+    String summary =
+        "has overrun the %s that it announced for a step by %s"
+            .formatted(Phrases.time(step.expected().orElseThrow()), Phrases.since(end, now));
     // Any other agent may be a service that has finished its request, and is idle.
     boolean hasToFinish = agent.worksIn().isJob() || Team.ofMember(agent.name(), teams).isPresent();
     boolean hung =
@@ -188,7 +196,12 @@ final class StandstillFinder {
         "If it is stuck, remove what is blocking it, or "
             + (agent.together() ? "stop the process and run the program again." : "restart it.");
     return Optional.of(
-        stuck(HealthProblem.Type.OVERDUE, agent, Severity.INFO, message, remedy)
+        stuck(
+                HealthProblem.Type.OVERDUE,
+                agent,
+                Severity.INFO,
+                Text.quote(message, summary),
+                remedy)
             .since(Optional.of(end))
             .hung(hung)
             .build());
@@ -274,7 +287,8 @@ final class StandstillFinder {
         Duration.between(since, now).compareTo(team.timeout()) < 0
             ? Severity.INFO
             : Severity.WARNING;
-    return stuck(HealthProblem.Type.APPLICANT, agent, severity, message, remedy)
+    return stuck(
+            HealthProblem.Type.APPLICANT, agent, severity, Text.quote(message, message), remedy)
         .team(team)
         .stoppedAt(lastSign(team.members(), team.scope()))
         .build();

@@ -1,6 +1,7 @@
 package io.agentsync.internal.inspect.health;
 
 import io.agentsync.model.CauseKind;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Severity;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.AgentTrouble;
@@ -17,6 +18,8 @@ import io.agentsync.model.report.StoreReport;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.ErrorSummary;
+import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -106,15 +109,9 @@ public final class WaitProblems {
             .map(id -> all.get(new ScopedName(id, problem.scope())))
             .filter(Objects::nonNull)
             .toList();
-    Map<String, String> errors = new TreeMap<>();
+    Map<String, Text.Quote> errors = new TreeMap<>();
     if (problem.failedAt().isPresent()) {
-      waits.stream()
-          .flatMap(it -> it.gather().stream())
-          .flatMap(it -> it.failures().entrySet().stream())
-          .filter(it ->
-              it.getValue().kind() == WorkerFailure.Kind.FAILED
-                  && !problem.agents().contains(it.getKey()))
-          .forEach(it -> errors.put(it.getKey(), it.getValue().message()));
+      waits.forEach(it -> errors.putAll(otherErrors(it, problem)));
     }
     // Between two attempts, the wait of a team has failed only for a moment.
     Optional<Instant> endedAt =
@@ -135,6 +132,22 @@ public final class WaitProblems {
         .withdrawn(
             problem.cause().filter(it -> waits.stream().allMatch(it::hasWithdrawnFrom)).isPresent())
         .build();
+  }
+
+  private static Map<String, Text.Quote> otherErrors(WaitStatus wait, HealthProblem problem) {
+    Map<String, Text.Quote> errors = new HashMap<>();
+    wait.gather()
+        .map(GatherStatus::failures)
+        .orElse(Map.of())
+        .forEach((worker, failure) -> {
+          if (failure.kind() == WorkerFailure.Kind.FAILED && !problem.agents().contains(worker)) {
+            String own = wait.workers().ownReasons().get(worker);
+            String summary = own == null ? ErrorSummary.of(failure.message()) : own;
+            errors.put(
+                worker, new Text.Quote(failure.message(), summary.isEmpty() ? "failed" : summary));
+          }
+        });
+    return errors;
   }
 
   private static boolean isRetried(WaitStatus wait) {

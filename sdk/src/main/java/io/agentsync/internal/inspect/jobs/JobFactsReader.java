@@ -152,7 +152,8 @@ final class JobFactsReader {
             wait.team(),
             wait.sleeps(),
             wait.desertion(),
-            wait.withdrawals())
+            wait.withdrawals(),
+            wait.workers())
         : wait;
   }
 

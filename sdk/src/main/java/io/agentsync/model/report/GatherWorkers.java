@@ -1,0 +1,24 @@
+package io.agentsync.model.report;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What an alarm has to know about the workers of a job's gather, to keep their errors to itself.
+ *
+ * @param names the workers, unless the gather is a {@link FanOutStage}, which has them
+ * @param ownReasons the library's own words for failures, by worker
+ * @param stop the words for the stop of the stage, if it has stopped (JOB-16)
+ * @param lastFailure when a worker last failed or ran out of time, in any attempt
+ */
+public record GatherWorkers(
+    Set<String> names,
+    Map<String, String> ownReasons,
+    Optional<String> stop,
+    Optional<Instant> lastFailure) {
+
+  public static final GatherWorkers NONE =
+      new GatherWorkers(Set.of(), Map.of(), Optional.empty(), Optional.empty());
+}
