@@ -98,6 +98,16 @@ class ResumedChangesTest {
   }
 
   @Test
+  void aRunThatAStopHasEndedSendsNoMailOnceThatIsCleared() throws Exception {
+    String job = " -- sync-diag exec w --deliver-to s -- cat text >/dev/null; ";
+    shell("echo old >text; sync-diag resume" + job + "echo new >text; sync-diag resume" + job);
+
+    assertThat(shell("sync-diag resume --changed keep" + job + "sync-diag stats --changes"))
+        .returns("", Ran::out)
+        .returns(0, Ran::code);
+  }
+
+  @Test
   void aScriptThatThisRunHasOnlyMadeExecutableWasNotWrittenByIt() throws Exception {
     String job =
         "sync-diag resume -- sh -c 'chmod +x ask; sync-diag step s --timeout 2m -- sh ask'";

@@ -53,6 +53,15 @@ public record FailedRun(Program program, Instant endedBy) {
     return program.hasPassedOn(waits.stream().filter(this::hasOutlasted).toList());
   }
 
+  /** Returns whether a stage has stopped during this run, which explains its failure (JOB-16). */
+  public boolean hasMetStopIn(List<Generation> generations) {
+    return !(program.ending() instanceof Ending.Died)
+        && newestOf(generations)
+            .flatMap(Generation::asGather)
+            .filter(it -> it.queries().hasStoppedBetween(program.agent().latest().from(), endedBy))
+            .isPresent();
+  }
+
   /** Returns the waits whose outcomes neither this run nor a later one has received. */
   public List<JobWait> leftBehind(List<JobWait> waits) {
     return waits.stream().filter(program::hasLeftBehind).toList();

@@ -163,6 +163,7 @@ public final class VanishedFailures {
     return wait.end().filter(end -> end.at().wall().isBefore(since)).isEmpty()
         && !wait.isExcusedByProgram()
         && wait.asGather().filter(it -> it.queries().wasCutShortByRedo()).isEmpty()
+        && wait.asGather().filter(it -> it.reopened() && it.queries().hasOnlyStopped()).isEmpty()
         && (wait.state() == SyncState.ERROR
             || (wait instanceof Gather gather && !gather.queries().collected()));
   }

@@ -174,6 +174,7 @@ public final class VanishedRuns {
     List<JobWait> leftBehind = run.leftBehind(waits);
     boolean answered =
         run.hasPassedOn(waits)
+            || generations.values().stream().anyMatch(run::hasMetStopIn)
             || leftBehind.stream()
                 .map(it -> HealthProblem.mark(it.status().name(), it.status().firstGeneration()))
                 .anyMatch(failedWaits::contains);
