@@ -114,8 +114,8 @@ public final class Gathers {
 
   /**
    * Hands in a worker's result and returns without waiting for a lead. A worker's first result is
-   * final, and replaces any failure that it has delivered before. If a different result is dropped
-   * for that reason, a warning is logged.
+   * final, and replaces any failure that it has delivered before. Delivering the same value again
+   * is safe. A different one is refused or, if the job is being run again, dropped with a warning.
    *
    * <p>While the store is unreachable or its disk is full, this call retries for ten minutes, or
    * until the gather's deadline if that is later. An interrupt or closing the synchronizer ends the
@@ -126,17 +126,20 @@ public final class Gathers {
    *     for a success without a result. A lead that would read a subclass as its base class reports
    *     the result as {@code UNREADABLE}.
    * @throws InvalidRequestException if the result is too large or cannot be written as JSON, in
-   *     which case nothing is recorded
+   *     which case nothing is recorded, or if the worker has delivered a different result to the
+   *     same attempt. The latter does not apply under {@link SyncJob#resume}.
    */
   public Delivery deliver(String gatherId, String worker, @Nullable Object result) {
-    return deliveries.courier(gatherId, worker).deliver(result, context.resultWriter());
+    return deliveries.explicit(gatherId, worker).deliver(result, context.resultWriter());
   }
 
   /**
    * Hands in a worker's failure, so that the lead does not wait for that worker any longer. It is
    * retried as in {@link #deliver}.
    *
-   * @throws InvalidRequestException if the failure's kind is not {@code FAILED}
+   * @throws InvalidRequestException if the failure's kind is not {@code FAILED}, or if the worker
+   *     has delivered a result as in {@link #deliver}. A failure that stands for an exception or an
+   *     exit code is then only dropped, with a warning.
    */
   public Delivery fail(String gatherId, String worker, WorkerFailure failure) {
     if (Arguments.require("failure", failure).kind() != WorkerFailure.Kind.FAILED) {
@@ -144,7 +147,7 @@ public final class Gathers {
           "A worker cannot deliver a failure of the kind %s. Use WorkerFailure.reported or threw."
               .formatted(failure.kind()));
     }
-    return deliveries.courier(gatherId, worker).fail(failure);
+    return deliveries.explicit(gatherId, worker).fail(failure);
   }
 
   /** Logs a worker's exception and hands it in as a failure, along with its {@link ErrorDetail}. */

@@ -355,6 +355,12 @@ public final class LocalAgents {
     return context.gathers().courier(gatherId, worker, notes);
   }
 
+  /** Like {@link #courier}, for a worker that hands in its own result, as {@code deliver} does. */
+  @SuppressWarnings("exports")
+  public Courier explicitCourier(String gatherId, String worker, Consumer<String> notes) {
+    return context.gathers().explicit(courier(gatherId, worker, notes));
+  }
+
   /** Returns the size of the largest result that a worker can deliver, as text or JSON. */
   public int largestResult() {
     return new ResultValues(context.store(), scope).areOffered()

@@ -77,9 +77,10 @@ class GatherWarningsTest {
   }
 
   @Test
-  void aDroppedResultIsReportedInARunToo() throws Exception {
+  void aRefusedResultIsReportedInARunToo() throws Exception {
     deliverFiveMinutesAgo(run);
-    run.gathers().deliver("g", "a", "new");
+    assertThatThrownBy(() -> run.gathers().deliver("g", "a", "new"))
+        .hasMessageContainingAll("a different result", "5m ago");
 
     Gathered<Object> found = lead(run).await();
 

@@ -148,7 +148,10 @@ final class ExecWorker {
       throw new CommandException(ExitCode.FINDINGS, "%s %s.".formatted(label, noRoom.get()));
     }
     if (start.status() == Delivery.Status.ALREADY_DELIVERED) {
-      throw new CommandException(ExitCode.DONE, whySkipped(start));
+      throw starter
+          .conflictOfCommand()
+          .map(CommandException::usage)
+          .orElseGet(() -> new CommandException(ExitCode.DONE, whySkipped(start)));
     }
     Optional<JobReceipt> late = new ReceiptReader(synchronizer).lateReceipt(start);
     if (late.isPresent()) {

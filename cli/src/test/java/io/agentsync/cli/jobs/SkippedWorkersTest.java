@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The exit code of {@code exec} for a worker whose gather has already ended. */
+/** The exit code of {@code exec} for a worker whose command is not run. */
 @DisabledOnOs(OS.WINDOWS)
 class SkippedWorkersTest {
   @TempDir Path store;
@@ -50,6 +50,24 @@ class SkippedWorkersTest {
 
     assertThat(skipped.err()).contains("was not run");
     assertThat(skipped.code()).isEqualTo(code);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "exec w --deliver-to g true | exec w --deliver-to g true | 0",
+        "exec w --deliver-to g true | exec w --deliver-to g true x | 2",
+        "exec w --run r --deliver-to g true | exec w --run r --deliver-to g true x | 2",
+        "exec w --deliver-to g false | exec w --deliver-to g true | 0",
+        "deliver g --agent w | exec w --deliver-to g false | 0"
+      })
+  void g12_outsideAJobOnlyTheResultOfAnotherCommandIsAnError(
+      String first, String second, int code) {
+    Tool.on(store).run(first.split(" ", -1));
+
+    assertThat(Tool.on(store).run(second.split(" ", -1)).code()).isEqualTo(code);
+    assertThat(Tool.on(store).run(second.split(" ", -1)).code()).as("retry").isEqualTo(code);
   }
 
   @Test

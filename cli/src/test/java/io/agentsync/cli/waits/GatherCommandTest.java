@@ -358,12 +358,34 @@ class GatherCommandTest {
     assertThat(ran.err()).contains(advice);
   }
 
-  @Test
-  void g12_onlyADifferentResultCausesAWarningWithQuiet() {
-    run("deliver job --agent a --payload \"Aa\"");
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --payload "Aa"          | --payload "Aa"            | 0
+          --payload {"a":1,"b":2} | --payload {"b":2.0,"a":1} | 0
+          -q                      | -v                        | 0
+          --fail no               | --payload 1               | 0
+          --payload "Aa"          | --payload "BB"            | 2
+          --payload [1,2]         | --payload [2,1]           | 2
+          --payload 1             | -q                        | 2
+          --payload 1             | --fail no                 | 2
+          """)
+  void g12_onlyADifferentSecondDeliveryIsAnError(String first, String second, int code) {
+    run("deliver job --agent a " + first);
 
-    assertThat(run("deliver job --agent a --payload \"Aa\" -q").err()).isEmpty();
-    assertThat(run("deliver job --agent a --payload \"BB\" -q").err()).contains("was dropped");
+    assertThat(run("deliver job --agent a " + second).code()).isEqualTo(code);
+  }
+
+  @Test
+  void g12_theAdviceForARefusedDeliveryReplacesTheResult() {
+    run("deliver g --job j --agent a --payload 1");
+
+    String advice = run("deliver g --job j --agent a --payload 2").err().split("`", -1)[1];
+    run(advice + " --job j");
+
+    assertThat(run("deliver g --job j --agent a --payload 2").code()).isZero();
   }
 
   @Test

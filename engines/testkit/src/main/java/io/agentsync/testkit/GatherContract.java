@@ -269,9 +269,10 @@ public interface GatherContract extends StoreOfTest {
     try (AgentSynchronizer sync = synchronizer()) {
       assertThat(fail(sync, "a")).isEqualTo(Status.RECORDED);
       assertThat(deliver(sync, "a")).isEqualTo(Status.RECORDED);
-      assertThat(sync.gathers().deliver("g", "a", "another").status())
-          .isEqualTo(Status.ALREADY_DELIVERED);
-      assertThat(fail(sync, "a")).isEqualTo(Status.ALREADY_DELIVERED);
+      assertThat(deliver(sync, "a")).isEqualTo(Status.ALREADY_DELIVERED);
+      assertThatThrownBy(() -> sync.gathers().deliver("g", "a", "another"))
+          .isInstanceOf(InvalidRequestException.class);
+      assertThatThrownBy(() -> fail(sync, "a")).isInstanceOf(InvalidRequestException.class);
 
       assertThat(lead(sync).from("a").await().values()).isEqualTo(resultsOf("a"));
     }
@@ -357,8 +358,9 @@ public interface GatherContract extends StoreOfTest {
       assertThat(cleanUp(first)).contains("g");
     }
     try (AgentSynchronizer again = synchronizerIn("job")) {
-      assertThat(again.gathers().deliver("g", "a", "another").status())
-          .isEqualTo(Status.ALREADY_DELIVERED);
+      assertThat(deliver(again, "a")).isEqualTo(Status.ALREADY_DELIVERED);
+      assertThatThrownBy(() -> again.gathers().deliver("g", "a", "another"))
+          .isInstanceOf(InvalidRequestException.class);
       assertThat(lead(again).from("a").await().values()).isEqualTo(resultsOf("a"));
     }
   }

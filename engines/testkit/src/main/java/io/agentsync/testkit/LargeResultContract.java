@@ -94,8 +94,10 @@ public interface LargeResultContract extends StoreOfTest {
         SyncJob job = sync.job("nightly")) {
       job.synchronizer().gathers().deliver("g", "a", book(0));
 
-      assertThat(job.synchronizer().gathers().deliver("g", "a", book(1)).status())
+      assertThat(job.synchronizer().gathers().deliver("g", "a", book(0)).status())
           .isEqualTo(Status.ALREADY_DELIVERED);
+      assertThatThrownBy(() -> job.synchronizer().gathers().deliver("g", "a", book(1)))
+          .isInstanceOf(InvalidRequestException.class);
       assertThat(stored("nightly")).hasSize(1);
     }
   }

@@ -5,6 +5,7 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathering;
 import io.agentsync.SyncJob;
 import io.agentsync.admin.access.Internals;
+import io.agentsync.internal.delivery.Courier;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Delivery;
@@ -87,7 +88,7 @@ final class TortureGatherer {
     if (oneIn(8)) {
       String failure = GatherChecker.FAILURE + System.nanoTime();
       log("deliver", job, worker, failure);
-      logReceipt(failure, view.gathers().fail(job.id(), worker, WorkerFailure.reported(failure)));
+      logReceipt(failure, courier(job, view, worker).fail(WorkerFailure.reported(failure)));
       if (oneIn(3)) {
         return;
       }
@@ -125,7 +126,12 @@ final class TortureGatherer {
   private void deliver(TortureJob job, AgentSynchronizer view, String worker) {
     String result = result(job, worker);
     log("deliver", job, worker, GatherChecker.digest(result));
-    logReceipt(result, view.gathers().deliver(job.id(), worker, result));
+    logReceipt(result, courier(job, view, worker).deliver(result));
+  }
+
+  /** Gives a receipt for every second delivery, which the API would turn into an exception. */
+  private static Courier courier(TortureJob job, AgentSynchronizer view, String worker) {
+    return Internals.admin(view).localAgents().courier(job.id(), worker, note -> {});
   }
 
   /** Returns a result that differs from every other. */

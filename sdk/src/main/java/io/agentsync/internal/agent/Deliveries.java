@@ -18,7 +18,14 @@ public record Deliveries(ScopeContext context) {
   /** Delivers a result, and warns if it does not count. */
   public Delivery deliverOrWarn(String gatherId, String worker, @Nullable Object result) {
     return WorkerBlock.logged(
-        courier(gatherId, worker).deliver(result, context.resultWriter()), worker, context.scope());
+        explicit(gatherId, worker).deliver(result, context.resultWriter()),
+        worker,
+        context.scope());
+  }
+
+  /** Returns a courier for what the application hands in with a call of its own. */
+  public Courier explicit(String gatherId, String worker) {
+    return context.gathers().explicit(courier(gatherId, worker));
   }
 
   public Courier courier(String gatherId, String worker) {

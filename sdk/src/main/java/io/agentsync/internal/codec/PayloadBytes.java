@@ -5,24 +5,35 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.agentsync.model.text.SentSubclass;
 import io.agentsync.model.text.StoredPayload;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedCollection;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /** A payload as valid JSON in UTF-8, on one line. */
 final class PayloadBytes implements StoredPayload {
 
+  private static final int DEEPEST = 100;
+
   final byte[] json;
   private final List<SentSubclass> subclasses;
+  private final boolean mayHaveSets;
 
   PayloadBytes(byte[] json) {
     this(json, List.of());
   }
 
   PayloadBytes(byte[] json, List<SentSubclass> subclasses) {
+    this(json, subclasses, false);
+  }
+
+  PayloadBytes(byte[] json, List<SentSubclass> subclasses, boolean mayHaveSets) {
     this.json = json;
     this.subclasses = subclasses;
+    this.mayHaveSets = mayHaveSets;
   }
 
   /** Returns the bytes of a value that {@link Json} has read. */
@@ -33,6 +44,40 @@ final class PayloadBytes implements StoredPayload {
     ValueWriter out = new ValueWriter();
     out.write(value);
     return new PayloadBytes(out.toBytes());
+  }
+
+  /** Returns the same JSON, with what the value that it was written from shows of its order. */
+  PayloadBytes writtenFrom(Object value) {
+    return new PayloadBytes(json, subclasses, mayHaveSets(value, 0));
+  }
+
+  /** Only a mapper knows the contents of an application's object, or where a cycle ends. */
+  private static boolean mayHaveSets(@Nullable Object value, int depth) {
+    return switch (value) {
+      case null -> false;
+      case CharSequence _, Number _, Boolean _, Enum<?> _ -> false;
+      case StoredPayload written -> written.mayHaveSets();
+      case SequencedCollection<?> elements -> anyMayHaveSets(elements, depth);
+      case Map<?, ?> fields -> anyMayHaveSets(fields.values(), depth);
+      default -> true;
+    };
+  }
+
+  private static boolean anyMayHaveSets(Collection<?> values, int depth) {
+    if (depth == DEEPEST) {
+      return true;
+    }
+    for (Object value : values) {
+      if (mayHaveSets(value, depth + 1)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public boolean mayHaveSets() {
+    return mayHaveSets;
   }
 
   @Override

@@ -116,7 +116,7 @@ final class PayloadWriter {
     requireFinite("", payload);
     requireFinite("", read);
     return SubclassCodec.attach(
-        read == null ? Optional.empty() : Optional.of(PayloadBytes.of(read)),
+        read == null ? Optional.empty() : Optional.of(PayloadBytes.of(read).writtenFrom(payload)),
         payload instanceof StoredPayload copied ? copied.subclasses() : List.of());
   }
 

@@ -87,7 +87,8 @@ public record ResultWriter(Optional<ResultMapper> mapper, boolean large) {
     // An untyped NaN would be refused, but a lead's typed read converts its name back.
     Object value = Payloads.isNonFinite(result) ? String.valueOf(result) : result;
     if (mapper.isPresent()) {
-      return normalized(worker, mapped(mapper.get(), value));
+      return normalized(worker, mapped(mapper.get(), value))
+          .map(it -> it instanceof PayloadBytes bytes ? bytes.writtenFrom(value) : it);
     }
     Optional<StoredPayload> written = normalized(worker, value);
     return written.isEmpty() ? written : SubclassCodec.attach(written, lossCheck.apply(value));

@@ -60,7 +60,7 @@ final class SubclassCodec {
   static Optional<StoredPayload> attach(
       Optional<StoredPayload> payload, List<SentSubclass> subclasses) {
     return !subclasses.isEmpty() && payload.orElse(null) instanceof PayloadBytes bytes
-        ? Optional.of(new PayloadBytes(bytes.json, subclasses))
+        ? Optional.of(new PayloadBytes(bytes.json, subclasses, bytes.mayHaveSets()))
         : payload;
   }
 }

@@ -18,6 +18,7 @@ import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.syncpoint.DeliverOperation;
 import io.agentsync.internal.syncpoint.DeliverOperation.Content;
 import io.agentsync.internal.syncpoint.DeliverOperation.Receipt;
+import io.agentsync.internal.syncpoint.FirstResult;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherRecord.Task;
 import io.agentsync.internal.syncpoint.Operation;
@@ -103,6 +104,7 @@ public final class Courier {
   private final DeliveryRetries retries;
   private final ResultValues values;
   private boolean expectsReplay;
+  private boolean refusesOthers;
   private boolean full;
   private Task task = Task.UNKNOWN;
 
@@ -142,6 +144,7 @@ public final class Courier {
   public Courier within(Duration limit) {
     Courier limited = new Courier(route, worker, notes, Optional.of(limit));
     limited.task = task;
+    limited.refusesOthers = refusesOthers;
     return limited.inNotes(label, recoveries).expectingReplay(expectsReplay);
   }
 
@@ -173,7 +176,7 @@ public final class Courier {
   }
 
   /**
-   * Makes a start in a job record a digest of the worker's command line, but never the words.
+   * Makes a start record a digest of the worker's command line, but never the words.
    *
    * @param stops whether the command is stopped when the gather ends
    */
@@ -183,13 +186,22 @@ public final class Courier {
             task.displayName(),
             command.isEmpty()
                 ? Optional.empty()
-                : scope.job().map(job -> WorkerNames.ofCommand(job, worker, command)),
+                : Optional.of(WorkerNames.ofCommand(scope.run().orElse(""), worker, command)),
             stops);
   }
 
   /** Says whether skipped work is normal, as it is inside {@code resume}, and needs no warning. */
   public Courier expectingReplay(boolean expected) {
     expectsReplay = expected;
+    return this;
+  }
+
+  /**
+   * Makes a delivery throw {@link InvalidRequestException}, instead of warning, if the worker has
+   * delivered a different result to the same attempt (G-12).
+   */
+  public Courier refusingOthers() {
+    refusesOthers = true;
     return this;
   }
 
@@ -292,6 +304,22 @@ public final class Courier {
         .flatMap(gather -> gather.results().firstResultOf(worker))
         .filter(first -> !first.carriedOver())
         .map(first -> GatherWarnings.ofSkippedWork(id, scope, worker, first, now()));
+  }
+
+  /**
+   * Returns the error for a start that is skipped outside a job, if the worker's result is known to
+   * be from another command than the one that it is {@link #running} (G-12).
+   */
+  public Optional<String> conflictOfCommand() {
+    if (scope.isJob() || task.command().isEmpty()) {
+      return Optional.empty();
+    }
+    return new GatherReader(route.store(), route.time(), route.handle())
+        .newestAttempt(route.gather(), SyncPointJournals.WITHOUT_PAYLOADS)
+        .filter(it -> it.commandOf(worker).isPresent())
+        .filter(it -> !it.commandOf(worker).equals(task.command()))
+        .flatMap(gather -> gather.results().firstResultOf(worker))
+        .map(first -> GatherWarnings.ofOtherCommand(id, worker, first, now()));
   }
 
   /** Records what the result is made from that the worker is about to deliver (JOB-16). */
@@ -425,11 +453,7 @@ public final class Courier {
       recoveries.accept(
           "The delivery of %s to \"%s\" has now reached the store.".formatted(label, id));
     }
-    receipt
-        .earlier()
-        .filter(first -> !first.isRepeatedBy(content))
-        .ifPresent(first ->
-            notes.accept(GatherWarnings.ofDroppedResult(id, scope, worker, label, first, now())));
+    receipt.earlier().ifPresent(first -> compare(content, first));
     if (receipt.status() == Delivery.Status.RECORDED) {
       warnOfLoneSurrogate(content);
     } else if (receipt.status() == Delivery.Status.TOO_LARGE
@@ -438,6 +462,25 @@ public final class Courier {
       notes.accept(GatherWarnings.SUPERSEDED);
     }
     return new Delivery(id, worker, receipt.status());
+  }
+
+  private void compare(Content content, FirstResult first) {
+    StoredResult stored = new StoredResult(route, scope, worker, first);
+    if (retries.run(() -> stored.isRepeatedBy(content))) {
+      return;
+    }
+    if (refusesOthers
+        && content.failure().map(StoredFailure::failure).filter(Courier::isCrash).isEmpty()
+        && !retries.run(stored::isFromEarlierRun)) {
+      throw new InvalidRequestException(
+          GatherWarnings.ofRefusedResult(id, scope, worker, first, now()));
+    }
+    notes.accept(GatherWarnings.ofDroppedResult(id, scope, worker, label, first, now()));
+  }
+
+  /** Such a failure comes from an error handler, which must not lose its error over another. */
+  private static boolean isCrash(WorkerFailure failure) {
+    return failure.exception().isPresent() || failure.exitCode().isPresent();
   }
 
   private Receipt append(StoreSession session, Content content) {

@@ -103,7 +103,7 @@ public final class WorkerNames {
     return id(worker);
   }
 
-  /** Returns a digest of a worker's command line, which is different in each job. */
+  /** Returns a digest of a worker's command line, which is different in each job or run. */
   public static String ofCommand(String job, String worker, List<String> words) {
     return id(Stream.concat(Stream.of(job, worker), words.stream()).toArray(String[]::new));
   }

@@ -59,6 +59,16 @@ public record StoredGathers(ScopeContext context) {
     return new Courier(route, worker, notes);
   }
 
+  /**
+   * Prepares a courier for what a caller hands in itself, as opposed to the output of a block or a
+   * command. Only a program under {@code resume} is expected to repeat that with other content.
+   */
+  public Courier explicit(Courier courier) {
+    return ResumedJobs.expectsReplays(context) || context.program().isPresent()
+        ? courier
+        : courier.refusingOthers();
+  }
+
   public GatherReader reader() {
     return new GatherReader(context.store(), context.timeForReaders(), context.handle());
   }

@@ -38,6 +38,14 @@ public interface StoredPayload {
     return List.of();
   }
 
+  /**
+   * Returns whether this process has written it from a value that may contain a set. Another JVM
+   * may write the elements of an equal set in another order.
+   */
+  default boolean mayHaveSets() {
+    return false;
+  }
+
   /** Returns the first characters of a large result that cannot be read through this object. */
   default Optional<String> beginning() {
     return Optional.empty();

@@ -36,7 +36,7 @@ record DeliverTool(
     Courier courier =
         Internals.admin(synchronizer)
             .localAgents()
-            .courier(id, worker, note -> notes.append(note).append('\n'))
+            .explicitCourier(id, worker, note -> notes.append(note).append('\n'))
             .within(RETRY_TIME);
     Delivery receipt;
     try {

@@ -46,6 +46,10 @@ import picocli.CommandLine.Spec;
         Exits with 0 if the delivery counts, even if it is a failure. Exits with 1 if the gather has
         already ended or has no room left, and with 3 if the lead did not ask for this worker.
         In a job, a result that comes after the end is stored, and counts after `resume`.
+
+        Delivering the same result again is safe. A different result, or a failure after a result,
+        is refused with exit code 2. It is only dropped, with a warning, under a `resume` that runs
+        the program, or if the first result is from an earlier attempt.
         """)
 public final class DeliverCommand extends Subcommand<ExitCode> {
 
@@ -158,7 +162,7 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
           deliver(
               Internals.admin(synchronizer)
                   .localAgents()
-                  .courier(id, worker, call.messages()::printError),
+                  .explicitCourier(id, worker, call.messages()::printError),
               result,
               redelivery);
       Optional<JobReceipt> job = new ReceiptReader(synchronizer).receipt(delivery);

@@ -67,8 +67,9 @@ import picocli.CommandLine.Spec;
         It does not notice a change to a program on the PATH, to the environment of another run, or to
         a file that is named inside a shell string or that the command finds by itself.
 
-        Otherwise, the command is not run if the gather already has a result from this agent. To
-        replace that result, use `redo`. On Linux, piped input
+        Otherwise, the command is not run if the gather already has a result from this agent.
+        Outside a job, exec exits with 2 if that result is from another command line. In a job,
+        `redo` replaces the result. On Linux, piped input
         that no other command can read is then discarded, so that its writer does not get
         SIGPIPE. That stops after 10 seconds or 1 GiB, so save slower or larger input in a file.
         If the gather has run out of room for results, the command is not run either, and fails.

@@ -288,8 +288,15 @@ class GatherToolsTest {
   void g05_aSecondResultChangesNothing() {
     deliver("a", "result", "first");
 
-    assertThat(TestClient.text(deliver("a", "result", "second")))
+    assertThat(TestClient.text(deliver("a", "result", "first")))
         .endsWith("This call changed nothing.");
+  }
+
+  @Test
+  void g12_aDifferentResultIsAnError() {
+    deliver("a", "result", "first");
+
+    assertThat(refusal(deliver("a", "result", "second"))).contains("a different result");
   }
 
   @Test
@@ -442,7 +449,7 @@ class GatherToolsTest {
     gather();
 
     assertThat(TestClient.text(deliver("a", "result", "rejected")))
-        .startsWith("This delivery was dropped");
+        .startsWith("This delivery was refused");
     assertThat(TestClient.text(gather()))
         .startsWith("These are the earlier results")
         .contains("put the round into the ID")

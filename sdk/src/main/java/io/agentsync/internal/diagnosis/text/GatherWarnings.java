@@ -70,6 +70,26 @@ public final class GatherWarnings {
             label, id, Phrases.since(first.at(), now), afterReplay(scope, id + " " + worker));
   }
 
+  /** Returns the error for a worker that has already delivered a different result. */
+  public static String ofRefusedResult(
+      String id, Scope scope, String worker, FirstResult first, Instant now) {
+    return "This delivery was refused, because %s delivered a different result to %s %s ago. The lead gets that one. %s."
+        .formatted(
+            worker,
+            scope.inLog('"' + id + '"'),
+            Phrases.since(first.at(), now),
+            scope.isJob()
+                ? "To replace it, use `redo %s %s` and deliver again. For other work, use a new gather ID or job ID"
+                    .formatted(id, worker)
+                : "For other work, use a new gather ID or a new job");
+  }
+
+  /** Returns the error for a worker outside a job whose result is from another command. */
+  public static String ofOtherCommand(String id, String worker, FirstResult first, Instant now) {
+    return "%s was started with another command before, and delivered a result to \"%s\" %s ago. The lead gets that result, and this command was not run. For other work, use a new gather ID, or give all workers and the lead a job (--job), where a changed command replaces the result."
+        .formatted(worker, id, Phrases.since(first.at(), now));
+  }
+
   /** Warns a program that calling a step again only returns the stored result. */
   public static String ofRepeatedStep(String id) {
     return "The step %1$s has already been called with the same input in this run, so it returns the same result without doing the work. In a loop, put the round into the ID, as in \"%1$s-2\"."
