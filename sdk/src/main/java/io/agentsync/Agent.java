@@ -143,7 +143,8 @@ public final class Agent implements AutoCloseable {
    * first phase that the team has not completed. If this agent's earlier process has already
    * finished that phase, this waits for the others first, as {@link Phases#advance} does.
    *
-   * @throws InvalidRequestException if there is no phase, or a name is invalid or repeated
+   * @throws InvalidRequestException if there is no phase, a name is invalid or repeated, or this
+   *     agent has completed the job in the user's default store from another working directory
    * @throws SyncFailedException if the job is canceled
    * @throws AgentSyncException if the store's numbers of rounds do not fit this list of phases, or
    *     a running team with other members uses these phases

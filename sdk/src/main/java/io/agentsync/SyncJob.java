@@ -112,8 +112,9 @@ public final class SyncJob implements AutoCloseable {
    * first dies or is stopped, the second takes over. Each input gets one stored result, but its
    * work may run twice if a process has lost its connection to the store.
    *
-   * @throws InvalidRequestException if the job is canceled, or this call is nested in another one
-   *     for the same job
+   * @throws InvalidRequestException if the job is canceled, if this call is nested in another one
+   *     for the same job, or if the job is in the user's default store and a program in another
+   *     working directory has completed it
    * @throws InterruptedException if the thread is interrupted, which the next call recovers from
    */
   public <T extends @Nullable Object, E extends Exception> T resume(Agent.Task<T, E> block)

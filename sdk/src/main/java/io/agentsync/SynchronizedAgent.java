@@ -283,7 +283,8 @@ public abstract class SynchronizedAgent {
    * for the others first, as {@link Phases#advance} does.
    *
    * @param agents the team, to which this agent is added if necessary
-   * @throws InvalidRequestException if there is no phase, or a name is invalid or repeated
+   * @throws InvalidRequestException if there is no phase, a name is invalid or repeated, or this
+   *     agent has completed the job in the user's default store from another working directory
    * @throws io.agentsync.model.SyncFailedException if the job is canceled
    * @throws AgentSyncException if the store's numbers of rounds do not fit this list of phases, a
    *     running team with other members uses these phases, or the agent is not executing

@@ -1,6 +1,8 @@
 package io.agentsync;
 
+import io.agentsync.admin.DefaultStore;
 import io.agentsync.admin.RunName;
+import io.agentsync.internal.location.GitRepository;
 import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.internal.synchronizer.SynchronizerSettings;
 import io.agentsync.journal.Location;
@@ -277,6 +279,7 @@ public final class SynchronizerBuilder {
         operator(),
         audience,
         environment.getOrDefault(Programs.VARIABLE, ""),
+        project(),
         resultMapper,
         List.copyOf(decorators),
         listener,
@@ -285,6 +288,16 @@ public final class SynchronizerBuilder {
                 ? given
                 : Stream.concat(given.stream(), Stream.of(polled.get().observerOf(scope)))
                     .toList());
+  }
+
+  private Optional<String> project() {
+    if (store.isPresent()) {
+      return Optional.empty();
+    }
+    StoreLocation found = StoreLocation.find(store, environment, directory);
+    return DefaultStore.is(found.location(), found.given(), environment, directory)
+        ? GitRepository.resolve(directory, "").map(Path::toString)
+        : Optional.empty();
   }
 
   /** Accepts the other usual words for "off" too, since ignoring one would store unwanted data. */

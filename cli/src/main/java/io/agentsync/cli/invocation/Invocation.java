@@ -1,13 +1,13 @@
 package io.agentsync.cli.invocation;
 
 import io.agentsync.StoreLocation;
+import io.agentsync.admin.DefaultStore;
 import io.agentsync.admin.RunName;
 import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.live.UserEnvironment;
 import io.agentsync.cli.render.agent.SyncReport;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.internal.location.DatabaseUrl;
-import io.agentsync.internal.location.GitRepository;
 import io.agentsync.journal.Location;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
@@ -33,11 +33,6 @@ public final class Invocation {
 
   /** The environment variable that gives a command its agent ID. */
   public static final String AGENT_VARIABLE = "AGENT_SYNC_AGENT";
-
-  /**
-   * Tells a command that only this tool, and not the user, has named the store in its environment.
-   */
-  private static final String DEFAULT_STORE = "SYNC_DIAG_DEFAULT_STORE";
 
   private final Console console;
   private final GlobalOptions options;
@@ -237,9 +232,9 @@ public final class Invocation {
     environment.put(AGENT_VARIABLE, agent);
     environment.put(StoreLocation.VARIABLE, withInheritedPassword(storeLocation().absolute()));
     if (usesOwnDefaultStore()) {
-      environment.put(DEFAULT_STORE, storeLocation().absolute());
+      environment.put(DefaultStore.VARIABLE, storeLocation().absolute());
     } else {
-      environment.remove(DEFAULT_STORE);
+      environment.remove(DefaultStore.VARIABLE);
     }
     ScopeOption.export(scope(), environment);
   }
@@ -247,9 +242,8 @@ public final class Invocation {
   /** Returns whether the store is the one that all of a user's projects get if they name none. */
   public boolean usesOwnDefaultStore() {
     StoreLocation store = storeLocation();
-    return store.given()
-        ? !hasStoreOption() && variable(DEFAULT_STORE).equals(Optional.of(store.location()))
-        : !GitRepository.store(directory()).map(Location::of).equals(Optional.of(store.location()));
+    return !hasStoreOption()
+        && DefaultStore.is(store.location(), store.given(), console.environment(), directory());
   }
 
   /** Returns the user's directory for files that the tool can create again. */

@@ -298,10 +298,11 @@ public final class StoreAccess {
   }
 
   private SynchronizerBuilder builder() {
-    SynchronizerBuilder builder =
-        AgentSynchronizer.builder()
-            .environment(console.environment())
-            .store(call.storeLocation().location());
+    SynchronizerBuilder builder = AgentSynchronizer.builder().environment(console.environment());
+    // The library has to know that nobody has named the default store (JOB-17).
+    if (!call.usesOwnDefaultStore()) {
+      builder.store(call.storeLocation().location());
+    }
     console.time().ifPresent(builder::time);
     return Internals.workingDirectory(builder, call.shell());
   }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +46,19 @@ class ReplayedBarrierCommandsTest {
     call("arrive --job=j", "{\"x\":19.90,\"y\":null}");
 
     assertThat(call(command + " --job=j", "{\"y\":null,\"x\":19.90}").err()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sync", "arrive --after=0"})
+  void job17_aFinishedAgentIsRefusedAnotherPayload(String command) {
+    List<Integer> codes = new ArrayList<>();
+    for (String payload : List.of("{\"x\":1,\"y\":2}", "{\"y\":2.0,\"x\":1}", "3", "3")) {
+      Tool.on(store).run("register", "a", "--job=j");
+      codes.add(call(command + " --job=j", payload).code());
+      Tool.on(store).run("deregister", "a", "--job=j");
+    }
+
+    assertThat(codes).containsExactly(0, 0, 2, 2);
   }
 
   @ParameterizedTest

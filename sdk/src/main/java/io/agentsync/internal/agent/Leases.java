@@ -4,6 +4,7 @@ import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.AgentLease;
 import io.agentsync.internal.session.StoreSession;
+import io.agentsync.internal.synchronizer.OtherProjects;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.model.access.Arguments;
 import java.util.Collection;
@@ -30,7 +31,7 @@ public record Leases(ScopeContext context) {
       boolean together) {
     Profile profile =
         profile(defaultRole.equals(role) ? "" : role, capabilities, metadata)
-            .assigned(Optional.of(new Assignment(context.run(), Optional.empty(), together)));
+            .assigned(assignment(agentId, Optional.empty(), together));
     Profile fallback = profile(role, Set.of(), Map.of());
     return context
         .session()
@@ -41,9 +42,14 @@ public record Leases(ScopeContext context) {
   public AgentLease lease(
       String agentId, String role, Set<String> capabilities, Optional<String> gatherId) {
     Profile profile =
-        profile(role, capabilities, Map.of())
-            .assigned(Optional.of(new Assignment(context.run(), gatherId)));
+        profile(role, capabilities, Map.of()).assigned(assignment(agentId, gatherId, false));
     return context.session().lease(context.handle(), agentId, profile::or);
+  }
+
+  private Optional<Assignment> assignment(
+      String agentId, Optional<String> gatherId, boolean together) {
+    Optional<String> directory = new OtherProjects(context).directoryOf(agentId);
+    return Optional.of(new Assignment(context.run(), gatherId, together, directory));
   }
 
   /** Registers many agents together, as {@link StoreSession#leaseAll} describes. */

@@ -66,6 +66,7 @@ public final class Guest extends Member implements GuestStay.Member {
           "Agent \"%s\" cannot be a guest at the phases %s, because it is a member of the team whose first phase is %s, and the two teams could deadlock. Add a further phase to that team instead."
               .formatted(waits.agent(), Phrases.some(phases), other));
     }
+    waits.requireOwnProject(phases);
     TeamFinder finder = new TeamFinder(waits.context, waits.agent(), phases, Set.of());
     while (true) {
       waits.lease.forgetDrop();

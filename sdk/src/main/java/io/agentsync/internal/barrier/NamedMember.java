@@ -53,6 +53,7 @@ public final class NamedMember extends Member {
           "Agent \"%s\" cannot join the phases %s, because it is a guest at the phases %s, and the two teams could deadlock. Add a further phase to that team instead."
               .formatted(waits.agent(), Phrases.some(phases), Phrases.some(host)));
     }
+    waits.requireOwnProject(phases);
     waits.joinTeam(phases.getFirst());
     TeamFinder finder =
         new TeamFinder(

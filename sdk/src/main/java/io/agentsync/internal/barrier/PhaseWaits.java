@@ -5,6 +5,7 @@ import io.agentsync.internal.registry.Application;
 import io.agentsync.internal.session.AgentLease;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.session.SyncFuture;
+import io.agentsync.internal.synchronizer.OtherProjects;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.PhaseAttempt;
@@ -129,6 +130,14 @@ public final class PhaseWaits {
   void requireOwnName() throws InterruptedException {
     retrying(() -> {
       name.require();
+      return true;
+    });
+  }
+
+  /** Throws if the agent's completed job belongs to another project (JOB-17). */
+  void requireOwnProject(List<String> phases) throws InterruptedException {
+    retrying(() -> {
+      new OtherProjects(context).checkMember(agent, phases);
       return true;
     });
   }

@@ -6,6 +6,7 @@ import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentRecord.Deregister;
 import io.agentsync.internal.registry.AgentRecord.Head;
 import io.agentsync.internal.registry.AgentRecord.Heartbeat;
+import io.agentsync.internal.registry.AgentRecord.Refused;
 import io.agentsync.internal.registry.AgentRecord.Register;
 import io.agentsync.internal.registry.AgentRecord.Removed;
 import io.agentsync.internal.registry.AgentRecord.StatusChange;
@@ -214,6 +215,8 @@ public final class AgentRecordCodec {
       waited(beat(out, it.op(), it.registration(), it.at()), it.length());
     } else if (record instanceof TeamBegins it) {
       application(beat(out, it.op(), it.registration(), it.at()), NEW_TEAM, it.team());
+    } else if (record instanceof Refused it) {
+      beat(out, it.op(), it.registration(), it.at()).put("refused", true);
     } else if (record instanceof Deregister it) {
       out.put("kind", "deregister").put("op", it.op()).put("registration", it.registration());
       out.at(it.at());
@@ -238,6 +241,9 @@ public final class AgentRecordCodec {
     Application team = application(in, NEW_TEAM).orElse(null);
     if (team != null) {
       return new TeamBegins(op, registration, at, team);
+    }
+    if (in.optionalFlag("refused")) {
+      return new Refused(op, registration, at);
     }
     return waited.isZero()
         ? new Heartbeat(op, registration, at)
@@ -511,14 +517,15 @@ public final class AgentRecordCodec {
             new Assignment(
                 work.optionalText("run"),
                 work.optionalText("gather"),
-                work.optionalFlag("together")));
+                work.optionalFlag("together"),
+                work.optionalText("directory")));
   }
 
   private static FieldWriter profile(FieldWriter out, Profile it) {
     if (it.assignment().isPresent()) {
       Assignment work = it.assignment().get();
       out.begin("assignment").put("run", work.run()).put("gather", work.gather());
-      out.putIfTrue("together", work.together()).end();
+      out.putIfTrue("together", work.together()).put("directory", work.directory()).end();
     }
     return out.put("role", it.role())
         .put("capabilities", it.capabilities())

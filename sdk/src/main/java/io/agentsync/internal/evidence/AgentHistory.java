@@ -66,7 +66,8 @@ final class AgentHistory {
         Optional.empty(),
         Optional.empty(),
         Optional.of(new AgentStop(List.of(), false)),
-        false);
+        /* byAnother= */ false,
+        /* refusal= */ false);
   }
 
   List<RegistrationPeriod> periods() {

@@ -12,6 +12,7 @@ import io.agentsync.internal.rerun.QueuedRun;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.watch.TakenNames;
 import io.agentsync.internal.synchronizer.JobRecords;
+import io.agentsync.internal.synchronizer.OtherProjects;
 import io.agentsync.internal.synchronizer.ResumedJobs;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.thread.Threads;
@@ -246,6 +247,7 @@ public final class ResumedRun<T extends @Nullable Object, E extends Exception> {
   private T hold(JoinedAgent me) throws E, InterruptedException {
     entered = true;
     leaveQueue();
+    new OtherProjects(context).checkProgram(holder);
     ProgramRun run = new ProgramRun(context.scope(), ResumedJobs.now(context), kind.keepsPartial());
     // Otherwise, ten duplicates of a failing request would be ten retries.
     if (!waited || resuming.wasCutShort(holder)) {

@@ -274,6 +274,14 @@ public sealed interface AgentRecord {
     }
   }
 
+  /** Says that this start of the agent was refused, because its job had completed (JOB-17). */
+  record Refused(String op, String registration, Moment at) implements Dated {
+    @Override
+    public void applyTo(AgentState agent) {
+      agent.change(op, registration, it -> it.with(it.reported()));
+    }
+  }
+
   /**
    * Ends a registration.
    *

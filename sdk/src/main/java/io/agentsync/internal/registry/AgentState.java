@@ -42,13 +42,15 @@ public final class AgentState implements JournalState<AgentRecord> {
    * @param failure the exception with which it has ended, if any
    * @param stop present if it has ended because the agent was stopped
    * @param byAnother whether it was ended by another process than the one that had registered it
+   * @param refusal whether the record only says that this start was refused (JOB-17)
    */
   public record Change(
       Moment at,
       Optional<Registration> registration,
       Optional<AgentFailure> failure,
       Optional<AgentStop> stop,
-      boolean byAnother) {}
+      boolean byAnother,
+      boolean refusal) {}
 
   private final List<Change> changes = new ArrayList<>();
   private final Map<String, Fate> fates = new HashMap<>();
@@ -77,7 +79,8 @@ public final class AgentState implements JournalState<AgentRecord> {
                 deregistered().flatMap(Deregister::failure),
                 deregistered().flatMap(Deregister::stop),
                 after.isEmpty()
-                    && !OperationWriters.areSame(before.orElseThrow().op(), last().orElse(""))));
+                    && !OperationWriters.areSame(before.orElseThrow().op(), last().orElse("")),
+                record instanceof AgentRecord.Refused));
       }
     }
   }

@@ -9,11 +9,13 @@ import java.util.Optional;
  * @param run empty if the agent works outside any run
  * @param gather the gather, if the agent was registered only to deliver to it
  * @param together whether it runs under {@code Agents.executeAll}, and so cannot be restarted alone
+ * @param directory where it was started, if its job is in the user's default store (JOB-17)
  */
-public record Assignment(Optional<String> run, Optional<String> gather, boolean together) {
+public record Assignment(
+    Optional<String> run, Optional<String> gather, boolean together, Optional<String> directory) {
 
   public Assignment(Optional<String> run, Optional<String> gather) {
-    this(run, gather, false);
+    this(run, gather, false, Optional.empty());
   }
 
   /** Returns the assignment to any work in a run, or outside runs. */

@@ -93,6 +93,34 @@ public record RegistrationPeriod(
    * @param info the agent as it is now; empty if it no longer counts as registered (R-2)
    */
   public Ending ending(Optional<AgentInfo> info) {
+    Ending ending = endingByRecords(info);
+    // The error that a refused start ends with says nothing about the job's work (JOB-17).
+    return ending instanceof Ending.Running || refusedAt().isEmpty()
+        ? ending
+        : new Ending.Finished();
+  }
+
+  /** Returns when this start was refused because its job had completed (JOB-17). */
+  public Optional<Instant> refusedAt() {
+    for (Change change : changes) {
+      if (change.refusal()) {
+        return Optional.of(change.at().wall());
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns whether the next registration continues the same start, as under {@code exec}. */
+  boolean wasHandedOver() {
+    return end.flatMap(Change::registration).isPresent();
+  }
+
+  /** Returns where the agent was started, if it has recorded that. */
+  public Optional<String> directory() {
+    return last().profile().assignment().flatMap(Assignment::directory);
+  }
+
+  private Ending endingByRecords(Optional<AgentInfo> info) {
     AgentFailure thrown = end.flatMap(Change::failure).orElse(null);
     if (thrown != null && thrown.ofCommand()) {
       return new Ending.Failed(
@@ -172,7 +200,7 @@ public record RegistrationPeriod(
    * exec}.
    */
   public boolean hasLeft() {
-    return hasFinished() && end.flatMap(Change::registration).isEmpty();
+    return hasFinished() && !wasHandedOver();
   }
 
   /** Returns the stop with which the agent was deregistered, if it has recorded one. */

@@ -7,6 +7,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Writes the records of an agent without its old registrations (JOB-15). */
 public final class TrimmedAgent {
@@ -15,7 +17,8 @@ public final class TrimmedAgent {
 
   /**
    * Returns the registration from which an agent's journal has to be kept, unless that is its
-   * first. It is the last one that ended before a time, and that replaced no other.
+   * first. It is the last one that ended before a time, and that replaced no other. A start that
+   * was refused will not do, because the next one is compared with the start before it.
    *
    * @param program whether only a run that has returned will do, because a stopped run leaves the
    *     outcome of its job to the run before it (JOB-9)
@@ -23,12 +26,18 @@ public final class TrimmedAgent {
   public static Optional<Registration> oldestToKeep(
       AgentState agent, Instant cutoff, boolean program) {
     List<RegistrationPeriod> periods = RegistrationPeriod.of(List.of(agent));
+    Set<Instant> refused =
+        WholeStart.of(periods).stream()
+            .filter(it -> it.refusedAt().isPresent())
+            .map(WholeStart::from)
+            .collect(Collectors.toSet());
     for (int i = periods.size() - 1; i > 0; i--) {
       RegistrationPeriod period = periods.get(i);
       boolean followsAnEnd =
           periods.get(i - 1).end().filter(it -> it.registration().isEmpty()).isPresent();
       if (followsAnEnd
           && !period.current()
+          && !refused.contains(period.from())
           && !period.lastSign(Optional.empty()).isAfter(cutoff)
           && (!program || period.hasReturned())) {
         return period.changes().get(0).registration();

@@ -49,6 +49,10 @@ public record UpdateAgent(
     return of((op, current, at) -> new AgentRecord.TeamBegins(op, current.op(), at, team));
   }
 
+  public static UpdateAgent refused() {
+    return of((op, current, at) -> new AgentRecord.Refused(op, current.op(), at));
+  }
+
   public static UpdateAgent deregister(Optional<AgentFailure> failure) {
     return of((op, current, at) -> new Deregister(op, current.op(), at, failure));
   }

@@ -189,7 +189,7 @@ public final class StoreHandle implements OngoingWork.Owner {
     root.isTool = true;
   }
 
-  boolean isTool() {
+  public boolean isTool() {
     return root.isTool;
   }
 

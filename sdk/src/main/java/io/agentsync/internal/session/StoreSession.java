@@ -183,7 +183,8 @@ public final class StoreSession {
             inquiries,
             explainer,
             causeListeners,
-            inUse::size);
+            inUse::size,
+            agents.updates()::noteRefusal);
     this.workers = new SyncPointWorkers(context, inUse, mode, monitors, jobs, notifications);
     this.answers = new CleanupAnswers(context, this::releaseUnused, agents.held()::reserveSlot);
     notifications.listenFor(NamesInUse.QUESTION, answers::planAnswer);

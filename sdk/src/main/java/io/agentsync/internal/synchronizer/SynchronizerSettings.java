@@ -21,6 +21,7 @@ import java.util.function.UnaryOperator;
  * @param localTime the clock of this process, which keeps working while the store cannot be reached
  * @param audience finds the store's description for messages, which may read files
  * @param resumeVariable the value of {@link Programs#VARIABLE}
+ * @param project the working directory, if the store is the one that all of a user's projects share
  * @param onResult receives the result of each wait, with the name of its agent
  * @param observers returns the observers of the waits in a scope
  */
@@ -32,6 +33,7 @@ public record SynchronizerSettings(
     String operator,
     Supplier<Audience> audience,
     String resumeVariable,
+    Optional<String> project,
     Optional<ResultMapper> resultMapper,
     List<UnaryOperator<Runnable>> decorators,
     Optional<? extends BiConsumer<String, SyncResult>> onResult,

@@ -12,6 +12,23 @@ public final class ReplayPhrases {
   }
 
   /**
+   * Returns the error for a replay in a job that has completed.
+   *
+   * @param culprit the agent that has brought another payload, or else a teammate that was refused
+   */
+  public static String ofRefusal(Scope job, String syncId, String agent, String culprit) {
+    return "%s cannot replay %s, because job %s has already completed, and %s. %s. To get the stored outcome anyway, run the whole program under resume."
+        .formatted(
+            agent,
+            syncId,
+            job.id(),
+            culprit.equals(agent)
+                ? "this payload differs from the stored one"
+                : "its teammate " + culprit + " has just been refused",
+            howToRepeat(job));
+  }
+
+  /**
    * Returns the warning for an arrival that has brought a new payload to a completed generation.
    *
    * @param generation the sync point with the generation's number, as in {@code review#1}

@@ -122,6 +122,7 @@ class AgentRecordCodecTest {
             APPLICATION,
             Duration.ofMillis(1)),
         new AgentRecord.Waited("w", "r", AT, Duration.ofSeconds(22)),
+        new AgentRecord.Refused("f", "r", AT),
         new AgentRecord.TeamBegins("t", "r", AT, APPLICATION.orElseThrow()),
         new Deregister(
             "d", "r", AT, Optional.empty(), Optional.of(new AgentStop(List.of(), false))),

@@ -74,6 +74,12 @@ record StoryAgent(
   }
 
   private Optional<Fault> fault(RegistrationPeriod period) {
+    if (period.refusedAt().isPresent()) {
+      String words = "was refused, because the job had already completed";
+      return period
+          .refusedAt()
+          .map(at -> new Fault(at, words, ErrorDetail.NONE, Optional.empty(), Optional.empty()));
+    }
     Ending ending =
         name.equals(Programs.AGENT) ? period.endingOfProgram(info) : period.ending(info);
     if (ending instanceof Ending.Stopped stopped) {

@@ -90,6 +90,11 @@ public final class AgentUpdates {
     note(agent, UpdateAgent.teamBegins(team), () -> true);
   }
 
+  /** Records that an agent's start was refused, so that its failure leaves its job complete. */
+  public void noteRefusal(JournalName agent) {
+    note(agent, UpdateAgent.refused(), () -> true);
+  }
+
   /** Records the place of a guest in its team, if this session holds the agent. */
   public void noteStanding(JournalName agent, Application place) {
     held.prepare(List.of(agent));

@@ -20,6 +20,7 @@ import io.agentsync.journal.Space;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -50,16 +51,23 @@ public final class JobTeammates {
   /** A registered agent. */
   public static final class Teammate {
     private final AgentStart start;
+    private final Optional<Instant> refusedAt;
     private final Supplier<State> reader;
     private @Nullable State state;
 
-    Teammate(AgentStart start, Supplier<State> reader) {
+    Teammate(AgentStart start, Optional<Instant> refusedAt, Supplier<State> reader) {
       this.start = start;
+      this.refusedAt = refusedAt;
       this.reader = reader;
     }
 
     public AgentStart start() {
       return start;
+    }
+
+    /** Returns when a start of the agent was last refused (JOB-17). */
+    public Optional<Instant> refusedAt() {
+      return refusedAt;
     }
 
     /** Reads the agent's session when it is first asked, which a lone restart never does. */
@@ -129,13 +137,22 @@ public final class JobTeammates {
           .read(journalOf(agent))
           .flatMap(it ->
               AgentStart.latestIn(it.state(), held -> signs.probe(held).provenAlive())
-                  .map(start -> new Teammate(start, () -> stateOf(agent, it.state(), signs))));
+                  .map(start ->
+                      new Teammate(
+                          start, refusedAt(it.state()), () -> stateOf(agent, it.state(), signs))));
     } catch (StoreUnreachableException e) {
       throw e;
     } catch (StoreException e) {
       LoggerFactory.getLogger(JobTeammates.class).debug("Agent {} cannot be read.", agent, e);
       return Optional.empty();
     }
+  }
+
+  private static Optional<Instant> refusedAt(AgentState journal) {
+    return journal.changes().reversed().stream()
+        .filter(AgentState.Change::refusal)
+        .findFirst()
+        .map(it -> it.at().wall());
   }
 
   private State stateOf(String agent, AgentState journal, SignsOfLifeReader signs) {

@@ -5,6 +5,7 @@ import io.agentsync.internal.session.context.ClockInquiries;
 import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.Moment;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -21,6 +22,7 @@ public final class Monitors {
   private final CauseListeners listeners;
   private final IntSupplier pointsInUse;
   private final Supplier<Moment> start;
+  private final Consumer<JournalName> noteRefusal;
 
   public Monitors(
       SessionContext context,
@@ -30,7 +32,9 @@ public final class Monitors {
       @Nullable ClockInquiries inquiries,
       WaitExplainer explainer,
       CauseListeners listeners,
-      IntSupplier pointsInUse) {
+      IntSupplier pointsInUse,
+      Consumer<JournalName> noteRefusal) {
+    this.noteRefusal = noteRefusal;
     this.context = context;
     this.start = start;
     this.lives = lives;
@@ -43,6 +47,10 @@ public final class Monitors {
 
   public WaiterProbe probeAt(JournalName point) {
     return new WaiterProbe(context, point, lives, start, inquiries);
+  }
+
+  public RefusedReplays refusalsAt(JournalName point) {
+    return new RefusedReplays(context, point, noteRefusal);
   }
 
   public WaitCauses causesAt(JournalName point, LongSupplier spareNanos) {

@@ -9,6 +9,7 @@ import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.session.watch.JobTeammates;
 import io.agentsync.internal.session.watch.JobTeammates.State;
 import io.agentsync.internal.session.watch.JobTeammates.Teammate;
+import io.agentsync.internal.session.watch.RefusedReplays;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.internal.syncpoint.Operation.Step;
@@ -23,10 +24,12 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.stream.Collectors;
@@ -34,7 +37,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Applies {@link ReplayRule} to this process's calls at one sync point of a job. It records that a
- * restarted agent has come back, and holds its replay until its restarted teammates have too.
+ * restarted agent has come back, and holds its replay until its restarted teammates have too. It
+ * also refuses what {@link RefusedReplays} finds.
  *
  * <p>This class is not thread-safe.
  */
@@ -51,6 +55,7 @@ final class ReplayGate {
     final Map<String, Long> failures = new HashMap<>();
 
     @Nullable Replay written;
+    boolean compared;
     boolean recorded;
 
     Replaying(long began) {
@@ -62,14 +67,21 @@ final class ReplayGate {
   private final JournalName name;
   private final Peers peers;
   private final HeldCalls held;
+  private final RefusedReplays refusals;
   private final JobTeammates teammates;
   private final Map<PendingOperation<?>, Replaying> calls = new WeakHashMap<>();
 
-  ReplayGate(SessionContext context, JournalName name, Peers peers, HeldCalls held) {
+  ReplayGate(
+      SessionContext context,
+      JournalName name,
+      Peers peers,
+      HeldCalls held,
+      RefusedReplays refusals) {
     this.context = context;
     this.name = name;
     this.peers = peers;
     this.held = held;
+    this.refusals = refusals;
     this.teammates = new JobTeammates(context, name);
   }
 
@@ -86,7 +98,13 @@ final class ReplayGate {
         request.session().isPresent() && Replays.repeatsArrival(request, completed, point, now);
     Map<String, Teammate> team =
         teammates.of(waits ? completed.arrived() : Set.of(request.agent()), replay.began);
-    Admission admission = record(request, team.remove(request.agent()), replay, rule, now);
+    Teammate own = team.remove(request.agent());
+    Optional<String> culprit =
+        own == null ? Optional.empty() : culprit(request, own, team, replay, completed);
+    Admission admission =
+        culprit.isPresent()
+            ? new Admission.Refuse(refusals.refuse(request.agent(), culprit.get()))
+            : record(request, own, replay, rule, now);
     if (admission == PASS && waits) {
       admission = awaitTeammates(call, request, team, replay, rule);
     }
@@ -94,7 +112,7 @@ final class ReplayGate {
     if (admission == PASS && replay.written != null) {
       notifyOthers(rule);
     }
-    if (admission == PASS || admission instanceof Admission.Fail) {
+    if (admission == PASS || admission instanceof Admission.Fail || culprit.isPresent()) {
       calls.remove(call);
       if (calls.isEmpty()) {
         teammates.forget();
@@ -120,6 +138,28 @@ final class ReplayGate {
             && ended.arrivalOf(request.agent()).isPresent()
         ? ended
         : null;
+  }
+
+  /**
+   * Returns the agent because of which a call is refused (JOB-17). A teammate that was refused
+   * during this start has other work too, so its stored payload is outdated.
+   */
+  private Optional<String> culprit(
+      JoinRequest request,
+      Teammate own,
+      Map<String, Teammate> team,
+      Replaying replay,
+      Generation completed) {
+    if (!replay.compared && refusals.isOtherWork(request, completed)) {
+      return Optional.of(request.agent());
+    }
+    replay.compared = true;
+    Instant began = own.start().at().wall();
+    return team.entrySet().stream()
+        .filter(it -> it.getValue().refusedAt().filter(began::isBefore).isPresent())
+        .map(Map.Entry::getKey)
+        .min(String::compareTo)
+        .filter(any -> own.state() == State.RUNNING && !refusals.isResumed());
   }
 
   /** Only a registered agent that has been started again can be waited for, and needs a record. */

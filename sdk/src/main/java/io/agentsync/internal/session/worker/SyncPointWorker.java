@@ -181,7 +181,7 @@ public final class SyncPointWorker {
             results,
             job,
             waiters,
-            new ReplayGate(context, point, notifications, held));
+            new ReplayGate(context, point, notifications, held, monitors.refusalsAt(point)));
     this.cutOff = new CutOffCalls(context, point, operations);
     this.outage = new StoreOutage(journal, operations, monitor.deadlines());
     this.now = time.now();

@@ -56,7 +56,8 @@ class GenerationMonitorTest {
           null,
           new WaitExplainer(store, time),
           new CauseListeners(),
-          () -> 1);
+          () -> 1,
+          agent -> {});
   private final GenerationMonitor monitor =
       monitors.monitorAt(
           TestProcess.POINT,
