@@ -88,7 +88,9 @@ class Processor {
       throws IOException, InterruptedException {
     List<String> share = lastPlan(phases).map(it -> it.shares().get(name)).orElse(List.of());
     Thread.sleep(200L * Math.max(1, share.size())); // Do the real work here.
-    System.out.printf("Round %d %s: %s did %s%n", phases.round(), phases.members(), name, share);
+    // printf writes a line in pieces, which would mix with the lines of other members.
+    System.out.println(
+        "Round %d %s: %s did %s".formatted(phases.round(), phases.members(), name, share));
     for (String item : share) {
       Files.deleteIfExists(Path.of("inbox", item));
     }

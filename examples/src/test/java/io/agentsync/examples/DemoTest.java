@@ -18,6 +18,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("needs-idle-machine")
 class DemoTest {
 
+  private static final Pattern SHARE =
+      Pattern.compile("Round \\d+ \\[[a-z, ]+]: [a-z]{3} did \\[(\\d+\\.txt(, )?)*]");
+
   @TempDir Path directory;
 
   @Test
@@ -51,6 +54,10 @@ class DemoTest {
             "[ann, bob, dan]: ",
             "After 15 seconds",
             "[ann, bob]: ");
+    // The members share one log, so a line that is written in pieces gets mixed with others.
+    String log = output.substring(0, output.indexOf(" explain --job "));
+    assertThat(log.lines().filter(it -> it.contains("Round ") || it.contains(" did ")))
+        .allMatch(SHARE.asMatchPredicate(), "is one whole line of one member");
     TreeSet<Integer> done =
         Pattern.compile("did \\[(.+)]")
             .matcher(output)
