@@ -4,12 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.AnswerSchema;
+import io.agentsync.cli.testing.RecordedStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -117,13 +121,13 @@ class BatchResultsTest {
   }
 
   @Test
-  void anotherJobsFileIsRenamed_withoutReplacingABackup() {
+  void anotherJobsFileIsHidden_withoutReplacingABackup() {
     for (String night : List.of("1", "2")) {
       batch("a", "echo " + night, "--results-dir", "out", "--job", "first" + night);
       batch("b", ECHO, "--results-dir", "out", "--job", "second" + night);
     }
-    assertThat(directory.resolve("out/a.txt.bak")).hasContent("1");
-    assertThat(directory.resolve("out/a.txt.bak2")).hasContent("2");
+    assertThat(directory.resolve("out/.agent-sync-backups/a.txt.bak")).hasContent("1");
+    assertThat(directory.resolve("out/.agent-sync-backups/a.txt.bak2")).hasContent("2");
   }
 
   @Test
@@ -132,8 +136,39 @@ class BatchResultsTest {
       batch("a", ECHO, "--results-dir", "out", "--job", "first");
       batch("b", ECHO, "--results-dir", "out", "--job", "second");
     }
-    assertThat(directory.resolve("out").toFile().list((in, name) -> !name.startsWith(".")))
-        .containsExactlyInAnyOrder("a.txt.bak", "b.txt", "b.txt.bak");
+    assertThat(visibleIn("out")).containsExactly("b.txt");
+    assertThat(visibleIn("out/.agent-sync-backups"))
+        .containsExactlyInAnyOrder("a.txt.bak", "b.txt.bak");
+  }
+
+  private String[] visibleIn(String folder) {
+    return Objects.requireNonNull(
+        directory.resolve(folder).toFile().list((_, name) -> !name.startsWith(".")));
+  }
+
+  @Test
+  void theBackupsOfAnEarlierVersionAreHidden_butNotTheUsersOwn() throws IOException {
+    RecordedStore.copyTree(
+        Path.of("src/test/resources/trees/caa94d0b-backups"), directory.resolve("out"));
+    for (String own : List.of("mine.txt", "mine.txt.bak", "notes.bak")) {
+      Files.writeString(directory.resolve("out").resolve(own), "mine");
+    }
+
+    batch("c", ECHO, "--results-dir", "out");
+
+    assertThat(visibleIn("out"))
+        .containsExactlyInAnyOrder("c.txt", "mine.txt", "mine.txt.bak", "notes.bak");
+    assertThat(visibleIn("out/.agent-sync-backups"))
+        .extracting(it -> Files.readString(directory.resolve("out/.agent-sync-backups/" + it)))
+        .containsExactlyInAnyOrder("1 a\n", "2 b\n", "3 a\n", "4 b\n");
+  }
+
+  @Test
+  void aBackupThatTheUserMakesStays() throws IOException {
+    batch("a", ECHO, "--results-dir", "out");
+    Path own = Files.writeString(directory.resolve("out/a.txt.bak"), "mine");
+    batch("b", ECHO, "--results-dir", "out", "--job", "other");
+    assertThat(own).hasContent("mine");
   }
 
   @Test

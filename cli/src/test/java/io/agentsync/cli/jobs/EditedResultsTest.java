@@ -28,13 +28,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 class EditedResultsTest {
 
   enum Destination {
-    OUTFILE("--outfile=de/{}.txt"),
-    RESULTS_DIR("--results-dir=de");
+    OUTFILE("--outfile=de/{}.txt", "de/a.txt.bak"),
+    RESULTS_DIR("--results-dir=de", "de/.agent-sync-backups/a.txt.bak");
 
     private final String option;
+    private final String backup;
 
-    Destination(String option) {
+    Destination(String option, String backup) {
       this.option = option;
+      this.backup = backup;
     }
   }
 
@@ -90,7 +92,7 @@ class EditedResultsTest {
 
     assertThat(file("de/a.txt")).hasContent("corrected");
     assertThat(file("de/c.txt")).hasContent("other");
-    assertThat(file("de/a.txt.bak")).doesNotExist();
+    assertThat(file(to.backup)).doesNotExist();
   }
 
   @ParameterizedTest
@@ -125,7 +127,7 @@ class EditedResultsTest {
     run(to, "a b", "better");
 
     assertThat(file("de/a.txt")).hasContent("better");
-    assertThat(file("de/a.txt.bak")).hasContent("corrected");
+    assertThat(file(to.backup)).hasContent("corrected");
   }
 
   @ParameterizedTest

@@ -519,7 +519,7 @@ class FanoutCommandTest {
   void aUsersFileInThePlaceOfAResultIsKeptUnderAnotherName() throws IOException {
     write("out/a.txt", "mine");
     lines("a", ECHO, "--results-dir", "out");
-    assertThat(directory.resolve("out/a.txt.bak")).hasContent("mine");
+    assertThat(directory.resolve("out/.agent-sync-backups/a.txt.bak")).hasContent("mine");
   }
 
   @Test

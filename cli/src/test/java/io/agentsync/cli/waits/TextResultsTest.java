@@ -211,12 +211,14 @@ class TextResultsTest {
   }
 
   @Test
-  void theResultsOfAnotherJobAreRenamed_editedOrNot() throws IOException {
+  void theResultsOfAnotherJobAreHidden_editedOrNot() throws IOException {
     Stream.of("a", "b", "c").forEach(name -> run("deliver f --job one --payload 1 --agent", name));
     gather("--job one --from a,b,c --results-dir out");
     Files.writeString(directory.resolve("out/c.json"), "2");
     gather("--job two --from a --results-dir out");
-    assertThat(saved()).containsExactly("a.json.bak", "b.json.bak", "c.json.bak");
+    assertThat(saved()).isEmpty();
+    assertThat(directory.resolve("out/.agent-sync-backups").toFile().list())
+        .containsExactlyInAnyOrder("a.json.bak", "b.json.bak", "c.json.bak");
   }
 
   @Test
@@ -239,11 +241,12 @@ class TextResultsTest {
   @Test
   void aUsersFileIsKeptUnderAnotherName() throws IOException {
     usersFile("a.txt", "notes");
-    usersFile("a.txt.bak", "older notes");
+    Path backups = Files.createDirectory(directory.resolve("out/.agent-sync-backups"));
+    Files.writeString(backups.resolve("a.txt.bak"), "older notes");
     assertThat(saveInJob("one", "\"result\"").err()).contains("warning", "a.txt.bak2");
     assertThat(directory.resolve("out/a.txt")).hasContent("result");
-    assertThat(directory.resolve("out/a.txt.bak")).hasContent("older notes");
-    assertThat(directory.resolve("out/a.txt.bak2")).hasContent("notes");
+    assertThat(backups.resolve("a.txt.bak")).hasContent("older notes");
+    assertThat(backups.resolve("a.txt.bak2")).hasContent("notes");
   }
 
   @Test
@@ -259,7 +262,7 @@ class TextResultsTest {
     Files.createSymbolicLink(directory.resolve("out/a.json"), usersFile("notes", "mine"));
     saveInJob("one", "1");
     assertThat(directory.resolve("out/a.json")).isSymbolicLink().hasContent("1");
-    assertThat(directory.resolve("out/notes.bak")).hasContent("mine");
+    assertThat(directory.resolve("out/.agent-sync-backups/notes.bak")).hasContent("mine");
   }
 
   @Test

@@ -147,7 +147,7 @@ public final class FanoutCommand extends Subcommand<Integer> {
       names = "--results-dir",
       paramLabel = "DIR",
       description =
-          "Write each result to DIR/INPUT.txt, and print the paths instead of the results. This job's outdated results are deleted, and another job's are renamed to NAME.bak, unless there are no inputs. Other files are kept as with --outfile.")
+          "Write each result to DIR/INPUT.txt, and print the paths instead of the results. This job's outdated results are deleted, and another job's are moved to DIR/.agent-sync-backups, unless there are no inputs. Other files are kept as with --outfile, but their backups go there too.")
   Optional<Path> resultsDir = Optional.empty();
 
   @Option(

@@ -141,7 +141,7 @@ final class OutfileTemplate implements BatchFiles {
       Path file = each.getKey().real();
       Files.createDirectories(Objects.requireNonNull(file.getParent()));
       Content content = Objects.requireNonNull(results.get(each.getKey()));
-      ResultFiles.write(call, file, content, each.getValue(), reserved);
+      ResultFiles.write(call, file, content, each.getValue(), real -> real, reserved);
     }
     if (!afterwards.equals(meanwhile)) {
       writeIndex(indexFile, afterwards);

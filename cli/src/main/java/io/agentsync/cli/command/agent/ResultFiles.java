@@ -24,8 +24,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.Checksum;
@@ -172,10 +174,16 @@ final class ResultFiles {
    * Writes a result, and keeps a foreign file as a backup.
    *
    * @param written the checksums that the index has for this path
+   * @param backupStem gives, for a real path, the path to which its backup adds {@code .bak}
    * @param reserved the paths that the backup must not take, because results go there
    */
   static void write(
-      Invocation call, Path file, Content result, Collection<String> written, Set<Path> reserved) {
+      Invocation call,
+      Path file,
+      Content result,
+      Collection<String> written,
+      UnaryOperator<Path> backupStem,
+      Set<Path> reserved) {
     OutputFile.replace(
         file,
         result.text(),
@@ -189,25 +197,42 @@ final class ResultFiles {
             call.messages()
                 .printError(
                     "warning: %s was written or changed by another program, so it was renamed to %s to make room for the result."
-                        .formatted(real, backUp(real, reserved)));
+                        .formatted(real, backUp(real, backupStem.apply(real), reserved)));
           }
         });
   }
 
-  /** Renames a file to the next free name of a backup, unless it has one, and returns that. */
-  static Path moveAside(Path file) throws IOException {
-    Path first = file.resolveSibling(file.getFileName() + ".bak");
+  /** Moves a file to the next free name of a backup, unless it has one, and returns that. */
+  static Path moveAside(Path file, Path stem) throws IOException {
     // Two jobs that take turns in a directory would otherwise add a backup in every run.
-    boolean saved =
-        Files.isRegularFile(first, LinkOption.NOFOLLOW_LINKS) && Files.mismatch(file, first) < 0;
-    Path backup = saved ? first : backUp(file, Set.of());
+    Optional<Path> saved = equalBackup(file, stem);
+    Path backup = saved.isPresent() ? saved.get() : backUp(file, stem, Set.of());
     Files.deleteIfExists(file);
     return backup;
   }
 
-  private static Path backUp(Path file, Set<Path> reserved) throws IOException {
+  private static Optional<Path> equalBackup(Path file, Path stem) throws IOException {
     for (int number = 1; ; number++) {
-      Path backup = file.resolveSibling(file.getFileName() + ".bak" + (number == 1 ? "" : number));
+      Path backup = backupName(stem, number);
+      if (!Files.isRegularFile(backup, LinkOption.NOFOLLOW_LINKS)) {
+        return Optional.empty();
+      } else if (Files.mismatch(file, backup) < 0) {
+        return Optional.of(backup);
+      }
+    }
+  }
+
+  private static Path backupName(Path stem, int number) {
+    return stem.resolveSibling(stem.getFileName() + ".bak" + (number == 1 ? "" : number));
+  }
+
+  private static Path backUp(Path file, Path stem, Set<Path> reserved) throws IOException {
+    Path folder = Objects.requireNonNull(stem.getParent());
+    if (!Files.isDirectory(folder)) {
+      Files.createDirectories(folder);
+    }
+    for (int number = 1; ; number++) {
+      Path backup = backupName(stem, number);
       try {
         if (!reserved.contains(backup)) {
           return linkOrMove(file, backup);

@@ -1,6 +1,7 @@
 package io.agentsync.cli.command.agent;
 
 import static io.agentsync.cli.command.agent.ResultFiles.folded;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.agentsync.cli.command.agent.ResultFiles.Content;
 import io.agentsync.cli.command.agent.ResultFiles.Found;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,13 +39,20 @@ import java.util.stream.Stream;
  * Writes each result of a gather to a file of its own. A hidden index lists the files with their
  * checksums, so that a later gather can replace or remove outdated results without losing anyone's
  * own work. Only a job's own results are deleted, because running it again restores only those.
+ * Backups go to a hidden folder, so that a reader of {@code DIR/*} gets only the latest results.
  */
 final class ResultsDirectory {
 
   static final String HELP =
-      "Write each result to DIR/WORKER.txt if it is text, and otherwise to DIR/WORKER.json. Another job's results are replaced, or else renamed to NAME.bak. A file that you have edited stays until its result changes, and is then renamed too, like any other file that is in the way.";
+      "Write each result to DIR/WORKER.txt if it is text, and otherwise to DIR/WORKER.json. Another job's results are replaced, or else moved to DIR/.agent-sync-backups. A file that you have edited stays until its result changes, and is then moved too, like any other file that is in the way.";
 
   private static final String INDEX = ".agent-sync-results";
+  private static final String BACKUPS = ".agent-sync-backups";
+
+  /** An index without this line is from a version that has left its backups among the results. */
+  private static final String FORMAT = "format 2";
+
+  private static final Pattern BACKUP = Pattern.compile("([^.].*\\.(?:txt|json))\\.bak\\d*");
 
   private static final int LONGEST_STEM = 180;
   private static final Pattern WINDOWS_DEVICE =
@@ -177,9 +186,13 @@ final class ResultsDirectory {
    */
   private void replace(List<Result> results, Set<String> ownNames, String job, String gather)
       throws IOException {
-    List<Saved> earlier = readIndex();
+    List<String> lines = ResultFiles.readIndex(directory.resolve(INDEX));
+    List<Saved> earlier = entries(lines);
     Map<String, List<Saved>> earlierByName =
         earlier.stream().collect(Collectors.groupingBy(it -> folded(it.file())));
+    if (Files.exists(directory.resolve(INDEX)) && !lines.contains(FORMAT)) {
+      hideBackups(earlierByName.keySet());
+    }
     Map<String, String> names = new HashMap<>();
     results.forEach(it -> names.put(folded(it.file()), it.file()));
     Set<Saved> index = new LinkedHashSet<>();
@@ -203,8 +216,13 @@ final class ResultsDirectory {
     }
     // With this index, a retry recognizes every file even if this call stops halfway.
     writeIndex(meanwhile);
+    Path real = directory.toRealPath();
+    // The target of a link may be on another file system, so its backup stays beside it.
+    UnaryOperator<Path> backupStem =
+        it -> real.equals(it.getParent()) ? real.resolve(BACKUPS).resolve(it.getFileName()) : it;
     toWrite.forEach((it, written) ->
-        ResultFiles.write(call, directory.resolve(it.file()), it.content(), written, Set.of()));
+        ResultFiles.write(
+            call, directory.resolve(it.file()), it.content(), written, backupStem, Set.of()));
     ResultFiles.noteEdited(call, edited);
     Set<String> outdated = new TreeSet<>(ownNames);
     int deleted = 0;
@@ -217,7 +235,7 @@ final class ResultsDirectory {
       } else if (!isAmong(old.file(), names)) {
         Path file = directory.resolve(old.file());
         if (!old.job().equals(job) && wasWritten(old, earlierByName)) {
-          backups.add(given.resolve(ResultFiles.moveAside(file).getFileName()));
+          backups.add(moveAside(file, old.file()));
         } else if (hasChecksum(old.file(), old.checksum()) && Files.deleteIfExists(file)) {
           deleted++;
         } else if (Files.exists(file)) {
@@ -237,6 +255,36 @@ final class ResultsDirectory {
                 .printError(
                     "warning: %s is not a result of this gather. It was not deleted, because another program wrote it."
                         .formatted(given.resolve(file))));
+  }
+
+  /** Returns the backup's path as the user would type it. */
+  private Path moveAside(Path file, String name) throws IOException {
+    Path backup = ResultFiles.moveAside(file, directory.resolve(BACKUPS).resolve(name));
+    return given.resolve(BACKUPS).resolve(backup.getFileName());
+  }
+
+  /** No index lists backups, so this takes every one, except beside a file of the user's own. */
+  private void hideBackups(Set<String> indexed) throws IOException {
+    List<Path> files;
+    try (Stream<Path> all = Files.list(directory)) {
+      files = all.filter(it -> Files.isRegularFile(it, NOFOLLOW_LINKS)).sorted().toList();
+    }
+    int moved = 0;
+    for (Path file : files) {
+      Matcher name = BACKUP.matcher(file.getFileName().toString());
+      if (name.matches()
+          && (indexed.contains(folded(name.group(1)))
+              || Files.notExists(directory.resolve(name.group(1))))) {
+        var _ = moveAside(file, name.group(1));
+        moved++;
+      }
+    }
+    if (moved > 0) {
+      call.messages()
+          .printError(
+              "moved %s named NAME.bak from %s to %s, where backups are now kept."
+                  .formatted(Phrases.count(moved, "file"), given, given.resolve(BACKUPS)));
+    }
   }
 
   /** Returns whether a file is that result, edited or not, rather than a user's own file. */
@@ -260,7 +308,7 @@ final class ResultsDirectory {
     if (!backups.isEmpty()) {
       call.messages()
           .printError(
-              "renamed %s of another job, %s %s."
+              "moved %s of another job, %s %s."
                   .formatted(
                       Phrases.count(backups.size(), "file"),
                       backups.size() == 1 ? "to" : "for example to",
@@ -270,7 +318,9 @@ final class ResultsDirectory {
 
   private void writeIndex(Collection<Saved> entries) {
     ResultFiles.writeIndex(
-        call, directory.resolve(INDEX), entries.stream().map(Saved::line).toList());
+        call,
+        directory.resolve(INDEX),
+        Stream.concat(Stream.of(FORMAT), entries.stream().map(Saved::line)).toList());
   }
 
   /** Returns names that are valid and distinct on every file system, even one that ignores case. */
@@ -310,8 +360,8 @@ final class ResultsDirectory {
     return other != null && Files.exists(file) && Files.isSameFile(file, directory.resolve(other));
   }
 
-  private List<Saved> readIndex() throws IOException {
-    return ResultFiles.readIndex(directory.resolve(INDEX)).stream()
+  private static List<Saved> entries(List<String> lines) {
+    return lines.stream()
         .map(INDEX_LINE::matcher)
         .filter(Matcher::matches)
         .map(it -> new Saved(it.group(1), it.group(2), it.group(3), it.group(4)))
