@@ -71,15 +71,20 @@ public final class UnreadInput {
     Optional<String> file = regularFile(STDIN);
     if (file.isPresent()) {
       // A command that names the file reads it by itself, as is usual under fanout --files.
-      return hasData
-          && input.getChannel().position() == 0
-          && !file.equals(call.variable(RESUME_INPUT))
-          && command.stream().noneMatch(word -> file.equals(regularFile(call, word)));
-    }
-    if (isDevice()) {
+      if (!hasData
+          || input.getChannel().position() > 0
+          || file.equals(call.variable(RESUME_INPUT))
+          || command.stream().anyMatch(word -> file.equals(regularFile(call, word)))) {
+        return false;
+      }
+    } else if (isDevice()) {
       return false;
     }
     InputOrigin origin = InputOrigin.ofThisProcess();
+    if (origin == InputOrigin.UNKNOWN && file.isPresent()) {
+      // Unlike a pipe, a file from which nothing has been read belongs to no loop.
+      return true;
+    }
     warnIf(hasData && (origin == InputOrigin.SHARED || origin == InputOrigin.UNKNOWN), call, id);
     return switch (origin) {
       case SHELL -> hasData || !hasEnded(input);

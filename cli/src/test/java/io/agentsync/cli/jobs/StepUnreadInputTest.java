@@ -70,6 +70,10 @@ class StepUnreadInputTest {
         "until [ -s log ] || [ -e store ]; do sleep 0.1; done | STEP",
         "echo a | timeout 100 STEP",
         "STEP <list",
+        "<list STEP",
+        "STEP $(echo $(echo more)) `echo more` <list",
+        "exec <list; STEP <list",
+        "tool=sync-diag; verb=st; $tool ${verb}ep s -- cat <list",
         "STEP <<END\na\nEND",
         "STEP $(echo more) <<END\na\nEND",
         "echo x | while read x; do STEP 'a;' >out 2>&1 <<END\na\nEND\ndone",
@@ -91,6 +95,7 @@ class StepUnreadInputTest {
         "cat list | while read x; do STEP $x; done\n$(echo true) --step 2 <<END\na\nEND",
         "cat list | { exec 3<&0; while read x; do STEP <&3; break; done <list; }",
         "sync-diag resume -q -- sh -ec 'STEP; :' <list",
+        "printf 'STEP\\nwhile read x; do :; done\\n' >script2; sh -e script2 <list",
         "STEP list <list");
   }
 
@@ -104,7 +109,11 @@ class StepUnreadInputTest {
   static Stream<Arguments> inputsOfUnknownReaders() {
     return inBothShells(
         "printf 'STEP\\ntrue\\n' >script2; cat script2 | bash -e",
-        "# read the list\nask() { STEP; :; }; cat list | ask");
+        "# read the list\nask() { STEP; :; }; cat list | ask",
+        "ask() { STEP; sync-diag step t -- echo list list <list; }; ask <list",
+        "{ STEP; cat >copy; } <list; cmp list copy",
+        "printf '%s\\n' 'sync-diag step s --stdin -- cat <list' 'STEP </dev/null' 'STEP' : >script2\n"
+            + "$(readlink /proc/$$/exe) -e script2 <list");
   }
 
   @ParameterizedTest

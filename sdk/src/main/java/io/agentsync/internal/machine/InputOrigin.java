@@ -1,15 +1,21 @@
 package io.agentsync.internal.machine;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Who has connected the pipe or socket on the standard input of this {@code step}. That shows
+ * Who has connected the pipe, socket or file on the standard input of this {@code step}. That shows
  * whether its data is meant for this process, or belongs to a caller such as a {@code while read}
  * loop.
  */
 public enum InputOrigin {
-  /** A shell has set it up for this process: in a pipeline, or as a here-document. */
+  /**
+   * A shell has set it up for this process: in a pipeline, as a here-document, or with {@code <}.
+   */
   SHELL,
 
   /** Another program has created it for this process. Many do so without ever writing to it. */
@@ -32,11 +38,20 @@ public enum InputOrigin {
   private static final Pattern LAST_STEP =
       Pattern.compile("(?>[^;\\n]*?\\bstep )(?:[^;\\n&]|(?<=>)&)*+");
 
+  /** The arguments of a step without --stdin, up to its end or to a redirection of its input. */
+  private static final String ARGUMENTS =
+      "(?:(?!--stdin)[^\n;&|()`<'\"\\\\]|\\\\[\\s\\S]|'[^']*+'|\"[^\"]*+\"|\\([^()\n]*+\\)|(?<=>)&)*+";
+
+  /** A step, any redirection before it, and what its arguments end at. */
+  private static final Pattern STEP =
+      Pattern.compile(
+          "(?<before><[^\n;&|<]*?)?[ -]step[ =]+(?=(?<first>[^\\s;]+))"
+              + ARGUMENTS
+              + "(?<end><\\s*\\S+|[(`]|--stdin|)");
+
   /** A command line that has a step without --stdin, and then a here-document. */
   private static final Pattern OWN_DOCUMENT =
-      Pattern.compile(
-          "(?m)^[^#\n]*?(?:sync-diag|\\$)[^#\n]*?[ -]step\\s"
-              + "(?:(?!--stdin)[^\n;&|()`<'\"\\\\]|\\\\[\\s\\S]|'[^']*+'|\"[^\"]*+\"|\\([^()\n]*+\\)|(?<=>)&)*+<<");
+      Pattern.compile("(?m)^[^#\n]*?(?:sync-diag|\\$)[^#\n]*?[ -]step\\s" + ARGUMENTS + "<<");
 
   private static final Pattern LIKE_DASH = Pattern.compile("(a|da)?sh|busybox");
   private static final Pattern READS_LINES =
@@ -67,10 +82,44 @@ public enum InputOrigin {
       return SHELL;
     }
     String script = scriptOf(caller);
-    if (mayHaveRedirected(caller, input) && OWN_DOCUMENT.matcher(script).find()) {
+    if (Files.isRegularFile(Path.of("/proc/self/fd/0"))
+        ? hasRedirectedFile(caller, script, typed)
+        : mayHaveRedirected(caller, input) && OWN_DOCUMENT.matcher(script).find()) {
       return SHELL;
     }
     return READS_LINES.matcher(script).find() ? LOOP : SHARED;
+  }
+
+  /**
+   * A shell that has the same file open may have opened it again for the step, and dash always
+   * opens it itself. Only the script tells. If that is unclear, dash shows that it has redirected
+   * something by keeping its former input above 9.
+   */
+  private static boolean hasRedirectedFile(long shell, String script, List<String> typed) {
+    List<MatchResult> calls =
+        STEP.matcher(script)
+            .results()
+            .filter(it -> !it.group("end").equals("--stdin") && mayBe(it.group("first"), typed))
+            .toList();
+    if (calls.stream().anyMatch(it -> isFile(it.group("before")) || isFile(it.group("end")))) {
+      return true;
+    }
+    return (calls.isEmpty() || calls.stream().anyMatch(it -> it.group("end").matches("[(`]")))
+        && LIKE_DASH.matcher(programOf(shell)).matches()
+        && ProcFiles.SYSTEM.numbers(shell + "/fd").stream()
+            .filter(number -> number > 9)
+            .map(number -> ProcFiles.SYSTEM.text(shell + "/fdinfo/" + number))
+            .anyMatch(
+                it -> !DescriptorFlags.in(it).isWriteOnly() && ProcFiles.field(it, "pos") == 0);
+  }
+
+  /** Returns whether the first word after {@code step} in a script fits this process. */
+  private static boolean mayBe(String word, List<String> typed) {
+    return word.contains("$") || typed.contains(word.replaceAll("['\"]", ""));
+  }
+
+  private static boolean isFile(@Nullable String redirection) {
+    return redirection != null && redirection.matches("<(?!\\s*/dev/null).*");
   }
 
   /**
