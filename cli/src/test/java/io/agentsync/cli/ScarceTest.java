@@ -212,7 +212,7 @@ class ScarceTest {
     Ran ran = tool.run("cleanup", "--state=completed,error", "--history-older-than", "0s");
 
     assertThat(ran.err()).isEmpty();
-    assertThat(ran.out()).contains("3 past jobs");
+    assertThat(ran.out()).contains(movedBefore ? "Deleted: 3 past jobs" : "Deleted: 3 jobs");
     assertThat(store.resolve("runs").toFile().list()).containsExactly(".gitignore");
   }
 

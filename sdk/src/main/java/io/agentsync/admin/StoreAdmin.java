@@ -412,6 +412,7 @@ public final class StoreAdmin {
     if (!store.exists() && spaces.stream().allMatch(it -> combined.list(it).isEmpty())) {
       return new CleanupResult(
           new CleanupReport(options.dryRun(), List.of(), List.of(), List.of(), List.of()),
+          Set.of(),
           List.of());
     }
     StoreCleanup cleanup =

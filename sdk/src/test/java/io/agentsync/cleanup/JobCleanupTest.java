@@ -468,7 +468,7 @@ class JobCleanupTest {
 
     assertThat(jobs.outside().cleanup(EVERYTHING).removed())
         .extracting(CleanupReport.Item::reason)
-        .contains("it has failed");
+        .contains("it has failed; it is deleted with its results");
   }
 
   @Test

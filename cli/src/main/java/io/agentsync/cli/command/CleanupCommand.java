@@ -41,6 +41,7 @@ import picocli.CommandLine.Option;
         gather is reported as skipped, unless `--uncollected-older-than` selects it.
 
         A job that has finished or was canceled moves to the history as a whole, with its results.
+        With `--history-older-than 0s`, the same call deletes it.
 
         For --state, completed includes partial gathers, forced sync points and canceled jobs.
         Narrower words, such as partial or timed_out, are refused.
@@ -139,6 +140,7 @@ final class CleanupCommand extends Subcommand<ExitCode> {
               new CleanupSummary(
                   synchronizer.location(),
                   cleanup,
+                  result.erased(),
                   options,
                   keptFailures(synchronizer, cleanup),
                   result.declarations(),

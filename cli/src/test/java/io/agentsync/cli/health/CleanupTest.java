@@ -175,6 +175,58 @@ class CleanupTest {
     assertThat(directory.resolve(history)).doesNotExist();
   }
 
+  /** Leaves a finished job, an agent, and a sync point outside runs, in an idle and a busy run. */
+  private void leaveOneOfEach() {
+    points.completed("c");
+    for (String call :
+        List.of(
+            "deliver g --job j --agent w",
+            "gather g --job j --agent lead --from w",
+            "sync ended --run idle --agent a --with a",
+            "sync replayable --run busy --agent a --with a",
+            "arrive open --run busy --agent a --with a,b --timeout 1h",
+            "register old")) {
+      assertThat(tool.run(call.split(" ", -1)).code()).as(call).isZero();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--dry-run, would delete, would move, Would be deleted, Would be moved to the history",
+    "--dry-run=false, deleted, moved, Deleted, Moved to the history"
+  })
+  void whatTheHistoryDoesNotKeepIsReportedAsDeleted(
+      String option, String deleted, String moved, String allDeleted, String allMoved) {
+    leaveOneOfEach();
+    assertThat(tool.run("cleanup", "--history-older-than=0s", option).out())
+        .containsPattern(deleted + " +job +j ")
+        .containsPattern(deleted + " +sync point +c ")
+        .containsPattern(deleted + " +sync point +ended ")
+        .containsPattern(moved + " +sync point +replayable ")
+        .contains(allMoved + ": 1 sync point\n", allDeleted + ": 1 job")
+        .doesNotContain("past job", "kept");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0s, true", "0s, false", "1s, true", "1s, false"})
+  void theReasonsSayWhatIsDeleted(String age, boolean dryRun) {
+    leaveOneOfEach();
+    Ran ran =
+        tool.run(
+            "cleanup",
+            "--history-older-than=" + age,
+            "--stale-agents=0s",
+            "--dry-run=" + dryRun,
+            "--json");
+    assertThat(ran.json().get("removed"))
+        .filteredOn(it -> it.get("reason").asString().contains("is deleted"))
+        .extracting(it -> it.get("id").asString())
+        .containsExactlyInAnyOrderElementsOf(
+            age.equals("0s") ? List.of("job j", "c", "ended", "old") : List.of());
+    assertThat(directory.resolve("runs/idle/history/syncpoints/ended/1.jsonl").toFile().exists())
+        .isEqualTo(!dryRun && !age.equals("0s"));
+  }
+
   @Test
   void aRunKeepsItsHistoryWhileItIsInUse() {
     String[] all = {"cleanup", "--state", "completed,error", "--history-older-than", "0s"};

@@ -26,12 +26,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
  * What a cleanup removed, or would remove.
  *
+ * @param erased the removed items that were current, and that the history has not kept
  * @param failed the failed sync points that remain, if the text should mention them
  * @param declarations the unused declarations among the skipped items
  * @param verbose whether the table lists every item, however many there are
@@ -39,6 +41,7 @@ import java.util.stream.Collectors;
 public record CleanupSummary(
     String store,
     CleanupReport cleanup,
+    Set<Item> erased,
     CleanupOptions options,
     List<WaitStatus> failed,
     List<UnusedDeclaration> declarations,
@@ -52,8 +55,7 @@ public record CleanupSummary(
   public List<String> table(TextStyle style) {
     List<String> lines = new ArrayList<>();
     lines.add(style.plain("Store: " + store));
-    List<Item> removed =
-        cleanup.removed().stream().filter(it -> verbose || !isLeftover(it)).toList();
+    List<Item> removed = removedOnce().stream().filter(it -> verbose || !isLeftover(it)).toList();
     if (!removed.isEmpty() || !cleanup.skipped().isEmpty()) {
       Table table = new Table("ACTION", "KIND", "ID", "REASON");
       boolean manyRemoved = isSummarized(removed);
@@ -96,9 +98,16 @@ public record CleanupSummary(
         .toList();
   }
 
-  /** Only the history's own content, and the files that no one reads, are deleted. */
-  private static boolean isMoved(Item item) {
-    return item.kind() != Kind.LEFTOVER;
+  /** The report lists an erased job twice: as a current job, and as a past one. */
+  private List<Item> removedOnce() {
+    Set<String> jobs = erased.stream().flatMap(it -> it.job().stream()).collect(Collectors.toSet());
+    return cleanup.removed().stream()
+        .filter(it -> erased.contains(it) || it.job().filter(jobs::contains).isEmpty())
+        .toList();
+  }
+
+  private boolean isMoved(Item item) {
+    return item.kind() != Kind.LEFTOVER && !erased.contains(item);
   }
 
   private static boolean isLeftover(Item item) {
@@ -145,7 +154,11 @@ public record CleanupSummary(
   private void rows(Table table, Function<Item, String> action, List<Item> all) {
     List<Item> items = NameOrder.within(all, Item::kind, Item::id);
     if (isSummarized(items)) {
-      byNoun(items).forEach((noun, its) -> examples(table, action.apply(its.get(0)), its, noun));
+      byNoun(items)
+          .forEach((noun, its) ->
+              its.stream()
+                  .collect(Collectors.groupingBy(action, LinkedHashMap::new, Collectors.toList()))
+                  .forEach((done, alike) -> examples(table, done, alike, noun)));
     } else {
       items.forEach(item -> row(table, action.apply(item), item));
     }
@@ -161,9 +174,9 @@ public record CleanupSummary(
 
   private List<String> sentences() {
     List<String> sentences = new ArrayList<>();
-    List<Item> moved = cleanup.removed().stream().filter(CleanupSummary::isMoved).toList();
+    List<Item> moved = cleanup.removed().stream().filter(this::isMoved).toList();
     List<Item> deleted =
-        cleanup.removed().stream().filter(it -> !isMoved(it) && !isTrimmed(it)).toList();
+        removedOnce().stream().filter(it -> !isMoved(it) && !isTrimmed(it)).toList();
     long trimmed = cleanup.removed().stream().filter(CleanupSummary::isTrimmed).count();
     if (!moved.isEmpty()) {
       boolean hasJobs = moved.stream().anyMatch(it -> it.job().isPresent());

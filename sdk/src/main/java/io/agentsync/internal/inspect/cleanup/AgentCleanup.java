@@ -208,7 +208,7 @@ public final class AgentCleanup {
     stale.forEach((name, agent) -> {
       try {
         if (dryRun || removed.contains(name) || removeAlone(name)) {
-          log.removed(Kind.AGENT, name.id(), reason(agent));
+          log.moved(Kind.AGENT, name, reason(agent));
         } else {
           log.skipped(Kind.AGENT, name.id(), "it is in use again");
           session(agent).ifPresent(log.sessionsInUse::add);

@@ -1,15 +1,19 @@
 package io.agentsync.internal.inspect.cleanup;
 
+import io.agentsync.journal.JournalName;
 import io.agentsync.model.CleanupReport.Item;
 import io.agentsync.model.CleanupReport.Kind;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Notes what a cleanup did, and which sessions are still in use. */
 final class CleanupLog {
@@ -19,6 +23,11 @@ final class CleanupLog {
   final List<Problem> problems = new ArrayList<>();
   final Set<String> warnings = new LinkedHashSet<>();
 
+  /** The removed items that were current, and that the history has not kept. */
+  final Set<Item> erased = new HashSet<>();
+
+  private final Map<Item, JournalName> moved = new HashMap<>();
+
   /** The sessions that journals still refer to. */
   final Set<String> sessionsInUse = new HashSet<>();
 
@@ -27,6 +36,36 @@ final class CleanupLog {
 
   void removed(Kind kind, String id, String reason) {
     removed.add(new Item(kind, id, reason));
+  }
+
+  /** Notes a sync point or an agent whose journal has gone to the history. */
+  void moved(Kind kind, JournalName name, String reason) {
+    Item item = new Item(kind, name.id(), reason);
+    removed.add(item);
+    moved.put(item, name);
+  }
+
+  /** Notes that some of the journals that this cleanup has moved are deleted too. */
+  void erasedJournals(Predicate<JournalName> which) {
+    erase(it -> moved.containsKey(it) && which.test(moved.get(it)), "its history");
+  }
+
+  /** Notes that any of these jobs that this cleanup has moved are deleted too. */
+  void erasedJobs(Set<String> jobs) {
+    erase(
+        it -> it.kind() == Kind.SYNC_POINT && it.job().filter(jobs::contains).isPresent(),
+        "its results");
+  }
+
+  private void erase(Predicate<Item> which, String with) {
+    removed.replaceAll(item -> {
+      if (!which.test(item)) {
+        return item;
+      }
+      Item gone = new Item(item.kind(), item.id(), item.reason() + "; it is deleted with " + with);
+      erased.add(gone);
+      return gone;
+    });
   }
 
   void skipped(Kind kind, String id, String reason) {

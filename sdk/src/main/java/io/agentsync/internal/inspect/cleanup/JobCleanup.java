@@ -132,7 +132,7 @@ final class JobCleanup {
     progress.begin(CHECKING, current.size());
     StoredJob.groups(current).forEach(group -> log.attempt(() -> archive(group, past, historyAge)));
     log.warnings.addAll(past.checkDates(historyAge, selected));
-    expire(past, historyAge, selected);
+    log.erasedJobs(expire(past, historyAge, selected));
     if (!options.dryRun()) {
       past.save(only.isEmpty());
     }
@@ -170,16 +170,21 @@ final class JobCleanup {
   /**
    * Deletes the jobs that have expired. It finishes each group before it begins the next, because
    * deleting a group's archived journals lists all that the store has.
+   *
+   * @return the deleted jobs
    */
-  private void expire(HistoryList past, Duration age, Predicate<String> selected) {
+  private Set<String> expire(HistoryList past, Duration age, Predicate<String> selected) {
     Map<String, Past> expired = past.expired(age, selected);
     String reason = "older than " + Durations.format(age);
     progress.begin(options.dryRun() ? "Checking past jobs" : "Deleting past jobs", expired.size());
+    Set<String> deleted = new HashSet<>();
     for (List<String> group : StoredJob.groups(expired.keySet())) {
       List<String> removed = expire(group, expired, past);
       removed.forEach(job -> log.removedJob(Kind.LEFTOVER, job, reason));
       deleteRemains(removed);
+      deleted.addAll(removed);
     }
+    return deleted;
   }
 
   /** Returns the jobs whose large results were among the remains. */

@@ -175,6 +175,7 @@ public final class StoreCleanup {
     return new CleanupResult(
         new CleanupReport(
             report.dryRun(), report.removed(), skipped, report.problems(), report.warnings()),
+        Set.copyOf(log.erased),
         old);
   }
 
@@ -211,12 +212,10 @@ public final class StoreCleanup {
     }
     clean();
     progress.begin("Checking for leftovers");
-    // What has just been archived may already be old enough.
-    options
-        .historyOlderThan()
-        .filter(age -> age.compareTo(HISTORY_AGE) < 0 && !options.dryRun())
-        .filter(age -> log.removed.size() > pruned)
-        .ifPresent(this::pruneEarly);
+    if (options.historyOlderThan().filter(Duration::isZero).isPresent()
+        && log.removed.size() > pruned) {
+      eraseMoved();
+    }
     removeSessions(sessions);
     TombstoneCleanup unneeded = new TombstoneCleanup(store, spaces, log);
     if (options.dryRun()) {
@@ -254,31 +253,42 @@ public final class StoreCleanup {
     if (age.compareTo(HISTORY_AGE) >= 0) {
       pruneHistory(age, name -> true);
     } else {
-      pruneHistory(HISTORY_AGE, pruneEarly(age).negate());
+      Predicate<JournalName> early = expiringEarly(age);
+      pruneHistory(age, early);
+      pruneHistory(HISTORY_AGE, early.negate());
     }
   }
 
-  /** Deletes history before the usual time, and returns the part to which that applied. */
-  private Predicate<JournalName> pruneEarly(Duration age) {
+  /** Deletes what this cleanup has just archived, because no history is to be kept. */
+  private void eraseMoved() {
+    Predicate<JournalName> early = expiringEarly(Duration.ZERO);
+    if (options.dryRun() || pruneHistory(Duration.ZERO, early)) {
+      log.erasedJournals(early);
+    }
+  }
+
+  /** Returns the part of the history that may be deleted before the usual time. */
+  private Predicate<JournalName> expiringEarly(Duration age) {
     RunsInUse runs = new RunsInUse(current.whole(), age, now);
-    Predicate<JournalName> where = name -> selected(name.space()) && !runs.mayReplay(name);
-    pruneHistory(age, where);
-    return where;
+    return name -> selected(name.space()) && !runs.mayReplay(name);
   }
 
   private boolean selected(Space space) {
     return spaces.contains(space) || space.equals(AgentJournals.SPACE);
   }
 
-  private void pruneHistory(Duration age, Predicate<JournalName> where) {
+  /** Returns false after a problem. */
+  private boolean pruneHistory(Duration age, Predicate<JournalName> where) {
     String reason = "older than " + Durations.format(age);
     try {
       PrunedHistory pruned = store.prune(age, where, options.dryRun());
       pruned.deleted().forEach(file -> log.removed(Kind.LEFTOVER, file, reason));
       prunedHistory.addAll(pruned.deleted());
       log.warnings.addAll(pruned.warnings());
+      return true;
     } catch (StoreException e) {
       log.problem(e);
+      return false;
     }
   }
 
@@ -430,7 +440,7 @@ public final class StoreCleanup {
     if (!removed) {
       log.skipped(Kind.SYNC_POINT, name.id(), "it is in use again" + run);
     } else if (newest instanceof Gather gather && !gather.queries().collected()) {
-      log.removed(Kind.SYNC_POINT, name.id(), uncollected.describe(gather, run));
+      log.moved(Kind.SYNC_POINT, name, uncollected.describe(gather, run));
     } else {
       SyncOutcome outcome = newest.end().orElseThrow().outcome();
       String what = newest instanceof Gather ? "the gather" : "generation " + newest.number();
@@ -439,8 +449,7 @@ public final class StoreCleanup {
         what = "round " + phase.attempt().round();
         kept = "; its team keeps its position and results";
       }
-      log.removed(
-          Kind.SYNC_POINT, name.id(), "%s ended with %s%s%s".formatted(what, outcome, run, kept));
+      log.moved(Kind.SYNC_POINT, name, "%s ended with %s%s%s".formatted(what, outcome, run, kept));
     }
   }
 
