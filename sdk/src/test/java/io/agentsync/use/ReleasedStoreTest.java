@@ -152,12 +152,19 @@ class ReleasedStoreTest {
             Files.readAllLines(RECORDED.resolve("6b80acd4-payloads/facts.txt")));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"6b23ea7d-guests", "caa94d0b-guests"})
+  @NeedsProc
+  void sp27_teamsKeepTheirGuests(String release) throws Exception {
+    assertThat(SampleGuests.describeAndContinue(inThisBoot(copy(release)).toString()))
+        .containsExactlyElementsOf(Files.readAllLines(RECORDED.resolve(release + "/facts.txt")));
+  }
+
   @Test
   @NeedsProc
-  void sp27_teamsKeepTheirGuests() throws Exception {
-    assertThat(SampleGuests.describeAndContinue(inThisBoot(copy("6b23ea7d-guests")).toString()))
-        .containsExactlyElementsOf(
-            Files.readAllLines(RECORDED.resolve("6b23ea7d-guests/facts.txt")));
+  void sp27_aLargePoolContinuesWithAllItsGuests() throws Exception {
+    assertThat(SamplePool.describeAndContinue(inThisBoot(unzip("caa94d0b-pool")).toString()))
+        .containsExactlyElementsOf(Files.readAllLines(RECORDED.resolve("caa94d0b-pool/facts.txt")));
   }
 
   @Test

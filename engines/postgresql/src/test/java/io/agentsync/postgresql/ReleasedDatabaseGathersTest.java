@@ -64,6 +64,16 @@ class ReleasedDatabaseGathersTest {
   }
 
   @Test
+  void sp27_teamsKeepTheirLineups() throws Exception {
+    assertSameFacts("caa94d0b-guests", "SampleGuests");
+  }
+
+  @Test
+  void sp27_aLargePoolContinuesWithAllItsGuests() throws Exception {
+    assertSameFacts("caa94d0b-pool", "SamplePool");
+  }
+
+  @Test
   void job15_trimmedJobsContinueWithoutRepeatingACall() throws Exception {
     assertSameFacts("1b16d44b-trimmed", "SampleTrimmedJobs");
   }
