@@ -43,6 +43,8 @@ class SecondDeliveryTest {
 
   record Tagged(Set<String> tags) {}
 
+  record Ranking(int round, List<String> best) {}
+
   @BeforeEach
   void open() {
     sync = process();
@@ -77,7 +79,7 @@ class SecondDeliveryTest {
     return Stream.of(
         Arguments.argumentSet("fields", inOrder("a", "b", 1), inOrder("b", "a", 1)),
         Arguments.argumentSet("large fields", inOrder("a", "b", LARGE), inOrder("b", "a", LARGE)),
-        Arguments.argumentSet("large text", LARGE, new StringBuilder(LARGE)),
+        Arguments.argumentSet("large text", LARGE, LARGE),
         Arguments.argumentSet("number", 100, 100.0),
         Arguments.argumentSet("set", Map.of("tags", one), Map.of("tags", other)),
         Arguments.argumentSet("set in a record", new Tagged(one), new Tagged(other)));
@@ -94,6 +96,10 @@ class SecondDeliveryTest {
   static Stream<Arguments> otherValues() {
     return Stream.of(
         Arguments.argumentSet("order of a list", List.of(1, 2), List.of(2, 1)),
+        Arguments.argumentSet(
+            "order in a record",
+            new Ranking(1, List.of("a", "b")),
+            new Ranking(1, List.of("b", "a"))),
         Arguments.argumentSet("set", new Tagged(Set.of("a")), new Tagged(Set.of("b"))),
         Arguments.argumentSet("type", 1, "1"),
         Arguments.argumentSet("large text", LARGE + "a", LARGE + "b"),

@@ -4,12 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.agentsync.model.text.SentSubclass;
 import io.agentsync.model.text.StoredPayload;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedCollection;
+import java.util.Set;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
@@ -59,8 +65,31 @@ final class PayloadBytes implements StoredPayload {
       case StoredPayload written -> written.mayHaveSets();
       case SequencedCollection<?> elements -> anyMayHaveSets(elements, depth);
       case Map<?, ?> fields -> anyMayHaveSets(fields.values(), depth);
+      case Record fields -> typeMayHaveSets(fields.getClass(), new HashSet<>());
       default -> true;
     };
+  }
+
+  /** In a record, the declared types decide, because an accessor may be out of reach. */
+  private static boolean typeMayHaveSets(Type type, Set<Type> seen) {
+    return seen.add(type)
+        && switch (type) {
+          case ParameterizedType it
+              when it.getRawType() instanceof Class<?> raw
+                  && (SequencedCollection.class.isAssignableFrom(raw)
+                      || Map.class.isAssignableFrom(raw)
+                      || raw == Optional.class) ->
+              Stream.of(it.getActualTypeArguments()).anyMatch(each -> typeMayHaveSets(each, seen));
+          case Class<?> it when it.isRecord() ->
+              Stream.of(it.getRecordComponents())
+                  .anyMatch(each -> typeMayHaveSets(each.getGenericType(), seen));
+          case Class<?> it when it.isArray() -> typeMayHaveSets(it.getComponentType(), seen);
+          case Class<?> it ->
+              !(it.isPrimitive()
+                  || it.isEnum()
+                  || (Comparable.class.isAssignableFrom(it) && it.getName().startsWith("java.")));
+          default -> true;
+        };
   }
 
   private static boolean anyMayHaveSets(Collection<?> values, int depth) {

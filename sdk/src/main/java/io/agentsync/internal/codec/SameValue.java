@@ -28,9 +28,9 @@ public final class SameValue {
 
   /** Compares two values, where empty stands for none. */
   public static boolean test(Optional<StoredPayload> given, Optional<StoredPayload> stored) {
-    return given.isPresent() && stored.isPresent()
+    return (given.isPresent() && stored.isPresent())
         ? test(given.get(), stored.get())
-        : given.isEmpty() && stored.isEmpty();
+        : (given.isEmpty() && stored.isEmpty());
   }
 
   private static boolean test(StoredPayload given, StoredPayload stored) {

@@ -466,10 +466,15 @@ public final class Courier {
 
   private void compare(Content content, FirstResult first) {
     StoredResult stored = new StoredResult(route, scope, worker, first);
-    if (retries.run(() -> stored.isRepeatedBy(content))) {
+    boolean repeated = retries.run(() -> stored.isRepeatedBy(content));
+    // In an application's object, another order of a list looks like another order of a set.
+    if (repeated
+        && (first.isRepeatedBy(content)
+            || content.result().filter(StoredPayload::mayHaveSets).isEmpty())) {
       return;
     }
-    if (refusesOthers
+    if (!repeated
+        && refusesOthers
         && content.failure().map(StoredFailure::failure).filter(Courier::isCrash).isEmpty()
         && !retries.run(stored::isFromEarlierRun)) {
       throw new InvalidRequestException(
