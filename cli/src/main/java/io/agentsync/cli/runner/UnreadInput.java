@@ -80,7 +80,7 @@ public final class UnreadInput {
     } else if (isDevice()) {
       return false;
     }
-    InputOrigin origin = InputOrigin.ofThisProcess();
+    InputOrigin origin = InputOrigin.ofThisProcess(file.isPresent());
     if (origin == InputOrigin.UNKNOWN && file.isPresent()) {
       // Unlike a pipe, a file from which nothing has been read belongs to no loop.
       return true;

@@ -71,6 +71,7 @@ class StepUnreadInputTest {
         "echo a | timeout 100 STEP",
         "STEP <list",
         "<list STEP",
+        "STEP \"a \\\"b\" <list",
         "STEP $(echo $(echo more)) `echo more` <list",
         "exec <list; STEP <list",
         "tool=sync-diag; verb=st; $tool ${verb}ep s -- cat <list",

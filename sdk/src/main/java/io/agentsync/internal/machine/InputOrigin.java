@@ -1,7 +1,5 @@
 package io.agentsync.internal.machine;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -40,7 +38,7 @@ public enum InputOrigin {
 
   /** The arguments of a step without --stdin, up to its end or to a redirection of its input. */
   private static final String ARGUMENTS =
-      "(?:(?!--stdin)[^\n;&|()`<'\"\\\\]|\\\\[\\s\\S]|'[^']*+'|\"[^\"]*+\"|\\([^()\n]*+\\)|(?<=>)&)*+";
+      "(?:(?!--stdin)[^\n;&|()`<'\"\\\\]|\\\\[\\s\\S]|'[^']*+'|\"(?:[^\"\\\\]|\\\\[\\s\\S])*+\"|\\([^()\n]*+\\)|(?<=>)&)*+";
 
   /** A step, any redirection before it, and what its arguments end at. */
   private static final Pattern STEP =
@@ -57,8 +55,12 @@ public enum InputOrigin {
   private static final Pattern READS_LINES =
       Pattern.compile("(?m)^[^#\n]*\\b(while|until)\\b[^#\n]*\\bread\\s");
 
-  /** Examines the callers of this process. */
-  public static InputOrigin ofThisProcess() {
+  /**
+   * Examines the callers of this process.
+   *
+   * @param isFile whether its standard input is a regular file
+   */
+  public static InputOrigin ofThisProcess(boolean isFile) {
     if (OperatingSystem.CURRENT != OperatingSystem.LINUX) {
       return UNKNOWN;
     }
@@ -82,7 +84,7 @@ public enum InputOrigin {
       return SHELL;
     }
     String script = scriptOf(caller);
-    if (Files.isRegularFile(Path.of("/proc/self/fd/0"))
+    if (isFile
         ? hasRedirectedFile(caller, script, typed)
         : mayHaveRedirected(caller, input) && OWN_DOCUMENT.matcher(script).find()) {
       return SHELL;
