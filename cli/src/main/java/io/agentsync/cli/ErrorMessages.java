@@ -57,9 +57,12 @@ record ErrorMessages(Console console, GlobalOptions options, boolean nagios, Mis
     printStack(failure);
     if (failure instanceof CommandException exception) {
       String message = String.valueOf(exception.getMessage());
-      return message.isEmpty()
-          ? exception.code().code()
-          : print(exception.code(), message, exception.advice());
+      int code =
+          message.isEmpty()
+              ? exception.code().code()
+              : print(exception.code(), message, exception.advice());
+      exception.below().forEach(line -> console.printToStderr(Text.of("  ", line)));
+      return code;
     }
     if (failure instanceof AgentSyncException known) {
       return print(code(known), String.valueOf(known.getMessage()));

@@ -4,18 +4,18 @@ import io.agentsync.internal.command.CommandBatch;
 import io.agentsync.internal.command.CommandBatch.Input;
 import io.agentsync.internal.command.ResultReview;
 import io.agentsync.internal.follow.ResultValues;
-import io.agentsync.internal.job.StageGate;
+import io.agentsync.internal.job.StageRecords;
 import io.agentsync.internal.naming.InputDigest;
 import io.agentsync.internal.naming.StoredNames;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.rerun.StoredOrigins;
 import io.agentsync.internal.rerun.StoredWorkers;
+import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.ReopenOperation;
 import io.agentsync.internal.syncpoint.ReopenOperation.Effect;
 import io.agentsync.internal.syncpoint.ReopenOperation.Retry;
-import io.agentsync.model.report.StageCall;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,19 +47,19 @@ public record BatchPreview(List<Integer> toRun, int stored, Optional<Block> bloc
 
   /** Takes the decisions of a run (JOB-10) without writing them. */
   static BatchPreview of(
-      CommandBatch.Plan plan, Gather newest, ResultValues values, ResultReview review) {
+      CommandBatch.Plan plan, Gather newest, ScopeContext context, ResultReview review) {
     List<Input> inputs = plan.inputs();
-    StoredOrigins found =
-        StoredOrigins.ofInputs(
-            plan.id(),
-            newest,
-            inputs.stream().map(it -> named(plan.id(), it)).toList(),
-            review.call().map(StageCall::run));
-    ResultReview.Decision decision = StageGate.preview(found, review);
+    ResultValues values = new ResultValues(context.store(), context.scope());
+    StageRecords records =
+        StageRecords.ofInputs(
+            plan.id(), newest, inputs.stream().map(it -> named(plan.id(), it)).toList(), review);
+    StoredOrigins found = records.found();
+    ResultReview.Decision decision = records.judgedBy(review, context, Optional.empty());
     if (decision instanceof ResultReview.Stop stop) {
       throw stop.refusal();
     }
     Set<Integer> repeated = ((ResultReview.Proceed) decision).repeated();
+    Set<Integer> adopted = ((ResultReview.Proceed) decision).adopted().keySet();
     Effect effect = ReopenOperation.of("", Retry.RESUMED, Optional.empty()).effectOn(newest);
     Set<String> lost =
         effect == Effect.ABORTED
@@ -68,7 +68,9 @@ public record BatchPreview(List<Integer> toRun, int stored, Optional<Block> bloc
     List<Integer> toRun = new ArrayList<>();
     for (int at = 0; at < inputs.size(); at++) {
       StoredOrigins.Result result = found.results().get(at);
-      if (result == null || repeated.contains(at) || lost.containsAll(result.names())) {
+      if (result == null
+          ? !adopted.contains(at)
+          : repeated.contains(at) || lost.containsAll(result.names())) {
         toRun.add(at);
       }
     }

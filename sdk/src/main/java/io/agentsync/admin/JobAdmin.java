@@ -4,7 +4,7 @@ import io.agentsync.internal.command.CommandBatch;
 import io.agentsync.internal.command.ResultReview;
 import io.agentsync.internal.diagnosis.text.GatherWarnings;
 import io.agentsync.internal.follow.JobJournals;
-import io.agentsync.internal.follow.ResultValues;
+import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.inspect.jobs.JobCanceling;
 import io.agentsync.internal.job.StageGate;
 import io.agentsync.internal.lead.GatherLead;
@@ -297,11 +297,13 @@ public final class JobAdmin {
    */
   @SuppressWarnings("exports")
   public BatchPreview previewBatch(CommandBatch.Plan plan, ResultReview review) {
-    ResultValues values = new ResultValues(context.store(), context.scope());
     return context
         .gathers()
         .reader()
-        .read(context.gathers().journal(plan.id()), it -> BatchPreview.of(plan, it, values, review))
+        .newestAttempt(
+            context.gathers().journal(plan.id()),
+            review.adopts() ? SyncPointJournals.KIND : SyncPointJournals.WITHOUT_PAYLOADS)
+        .map(it -> BatchPreview.of(plan, it, context, review))
         .orElseGet(() -> BatchPreview.ofNewBatch(plan.inputs()));
   }
 

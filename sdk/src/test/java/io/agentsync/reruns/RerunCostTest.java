@@ -98,8 +98,8 @@ class RerunCostTest {
   private record NoChange() implements ResultReview {
 
     @Override
-    public Decision judge(List<Stored> results) {
-      return new Proceed(Set.of(), Map.of());
+    public Decision judge(Records records) {
+      return new Proceed(Set.of(), Map.of(), Map.of());
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.invocation.SuggestedCommand;
+import io.agentsync.cli.origin.CallLine;
 import io.agentsync.cli.origin.OnChange;
 import io.agentsync.cli.render.maintenance.ReopenSummary;
 import io.agentsync.cli.runner.CommandRun;
@@ -18,6 +19,8 @@ import io.agentsync.internal.command.CommandFailure;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.report.ReopenReport;
 import io.agentsync.model.text.Text;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -82,10 +85,10 @@ final class ResumeCommand extends Subcommand<Integer> {
   @Option(
       names = OnChange.OPTION,
       paramLabel = OnChange.LABEL,
-      converter = OnChange.Converter.class,
+      completionCandidates = OnChange.Candidates.class,
       description =
-          "Pass this option on to each `step`, `fanout` and `exec` that the command runs.")
-  Optional<OnChange> changed = Optional.empty();
+          "Pass keep, repeat or keep=FILE on to each `step`, `fanout` and `exec` that the command runs.")
+  List<String> changed = List.of();
 
   ResumeCommand(Invocation call) {
     super(call);
@@ -99,16 +102,25 @@ final class ResumeCommand extends Subcommand<Integer> {
     } else {
       call.jobFor("resume");
     }
+    OnChange onChange = OnChange.of(call, changed, command, false);
+    for (Path exempt : onChange.exempt()) {
+      // The job may still create it, and only its stages know what they mention.
+      if (Files.notExists(exempt)) {
+        call.messages()
+            .printError(
+                "warning: --changed keep=FILE names %s, which does not exist".formatted(exempt));
+      }
+    }
     boolean keepsStderr = ExecStderr.isKept(call, keepStderr, noKeepStderr, false);
     try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
-      return command.isEmpty() ? prepare(synchronizer) : run(synchronizer, keepsStderr);
+      return command.isEmpty() ? prepare(synchronizer) : run(synchronizer, keepsStderr, onChange);
     }
   }
 
   /** A word without {@code --} is as likely to be the job's ID as a program. */
   private void checkCommand() {
     if (command.isEmpty()) {
-      if (changed.isPresent()) {
+      if (!changed.isEmpty()) {
         throw CommandException.usage(
             "--changed needs a command to pass it on to; add -- COMMAND, or give it to step, fanout or exec instead");
       }
@@ -139,7 +151,7 @@ final class ResumeCommand extends Subcommand<Integer> {
     return ExitCode.DONE.code();
   }
 
-  private int run(AgentSynchronizer synchronizer, boolean keepsStderr) {
+  private int run(AgentSynchronizer synchronizer, boolean keepsStderr, OnChange onChange) {
     Consumer<ReopenReport> onPrepared =
         report -> {
           ReopenSummary summary = summary(synchronizer, report);
@@ -147,7 +159,14 @@ final class ResumeCommand extends Subcommand<Integer> {
           tell(summary.news(true));
         };
     try (ProgramRunner runner =
-            new ProgramRunner(call, synchronizer, command, keepsStderr, changed, onPrepared);
+            new ProgramRunner(
+                call,
+                synchronizer,
+                command,
+                keepsStderr,
+                onChange,
+                CallLine.of(call, spec),
+                onPrepared);
         JobCommands job = Internals.admin(synchronizer).job().commands()) {
       try {
         job.resume(runner);

@@ -56,6 +56,12 @@ public record FileTimes(Map<String, Object> attributes) {
     return attributes.get("size") instanceof Long size ? size : 0;
   }
 
+  public Instant modified() {
+    return attributes.get("lastModifiedTime") instanceof FileTime time
+        ? time.toInstant()
+        : Instant.EPOCH;
+  }
+
   /** Only ctime reveals a copy that preserves times, but chmod, chown and ln change it too. */
   public boolean wasWrittenSince(FileTimes before) {
     return !same(before, "fileKey", "size", "lastModifiedTime")
@@ -76,12 +82,14 @@ public record FileTimes(Map<String, Object> attributes) {
    * Returns whether a file was written after a moment on this machine's clock. A copy that
    * preserves times shows only in ctime, but for a script, so does the usual {@code chmod +x}.
    */
-  public static boolean wasWrittenAfter(Path file, Instant moment) {
-    FileTimes times = ofRegular(file);
-    return times.mayHaveChangedAfter(moment)
-        && (!Files.isExecutable(file)
-            || (times.attributes.get("lastModifiedTime") instanceof FileTime modified
-                && modified.toInstant().plus(times.tick()).isAfter(moment)));
+  public boolean wasWrittenAfter(Path file, Instant moment) {
+    return mayHaveChangedAfter(moment)
+        && (!Files.isExecutable(file) || modified().plus(tick()).isAfter(moment));
+  }
+
+  /** Returns whether the file was last modified between two moments on that clock. */
+  public boolean wasModifiedBetween(Instant from, Instant to) {
+    return modified().plus(tick()).isAfter(from) && !modified().isAfter(to);
   }
 
   /** Returns whether the last change may have come after such a moment. */

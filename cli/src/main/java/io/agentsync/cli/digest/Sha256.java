@@ -4,6 +4,7 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -18,6 +19,9 @@ public final class Sha256 {
   /** A smaller file is read to its end, so that an interrupt cannot cost a command its result. */
   private static final int UNINTERRUPTED = 16 << 20;
 
+  /** As many bits as the name of a worker has, in hexadecimal. */
+  private static final int BRIEF = 15;
+
   private Sha256() {}
 
   public static MessageDigest create() {
@@ -26,6 +30,19 @@ public final class Sha256 {
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("Every JVM has SHA-256.", e);
     }
+  }
+
+  /** Returns the beginning of a text's digest, as the origins of results store it. */
+  public static String inBrief(String text) {
+    return inBrief(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  static String inBrief(byte[] bytes) {
+    return shortened(HexFormat.of().formatHex(create().digest(bytes)));
+  }
+
+  static String shortened(String digest) {
+    return digest.substring(0, BRIEF);
   }
 
   /** Returns the digest of a file in hexadecimal, and adds what it reads to a count of bytes. */

@@ -1,6 +1,11 @@
 package io.agentsync.cli.digest;
 
+import io.agentsync.model.report.Origin.Effect;
 import io.agentsync.model.report.Origin.NamedFile;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -14,30 +19,107 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Follows the files that the commands of one stage name. A file is read once, and after that only
- * its times are compared, so a log that every command appends to costs nothing. It is read again
- * only if it has changed, and then stays as it is during a command, as after an edit in the middle
- * of a batch. This class is thread-safe.
+ * Follows the files that the commands of one stage name. A file is read once, and again only if its
+ * times have changed. Once that has cost too much, as with a log that every command appends to, its
+ * size and time stand for its contents. This class is thread-safe.
  */
 public final class WatchedFiles {
 
-  /** Stands for contents that were never read, and equals no digest. */
-  private static final String UNKNOWN = "?";
+  /** How many bytes of one file are read again because it has changed. */
+  private static final long ALLOWANCE = 4 << 20;
 
-  /** As many bits as the name of a worker has, in hexadecimal. */
-  private static final int DIGEST_LENGTH = 15;
+  /**
+   * After so many changes, the next command waits until a further one would show in the file's
+   * times. More would slow down a batch with a log.
+   */
+  private static final int CHANGES_AWAITED = 2;
 
-  /** A larger file that keeps changing is read again only once. */
-  private static final long CHEAP_TO_READ = 1 << 20;
+  /** Begins a version that is made from a file's size and time, instead of its contents. */
+  private static final String STAMP = "~";
+
+  /** How many bytes at each end of a file stand for all, if those are too many to read. */
+  private static final int EDGE = 1_024;
+
+  /**
+   * A file at one moment.
+   *
+   * @param version empty if the file did not exist
+   * @param edges a digest of its first and last bytes, unless it is small and has been read
+   */
+  private record State(FileTimes times, String version, String edges) {
+
+    static final State ABSENT = new State(FileTimes.NONE, "", "");
+
+    static State unread(Path file, FileTimes times) {
+      return new State(times, stampOf(times), edgesOf(file, times.size()));
+    }
+
+    static State read(Path file, FileTimes times, String digest) {
+      return new State(times, digest, times.size() > ALLOWANCE ? edgesOf(file, times.size()) : "");
+    }
+
+    State with(FileTimes other) {
+      return new State(other, version, edges);
+    }
+
+    boolean hasDigest() {
+      return !version.startsWith(STAMP) && !version.equals(NamedFile.UNKNOWN);
+    }
+  }
 
   /** A file as it was when a command began. */
-  public record Before(Path file, FileTimes times, String digest, boolean racy) {}
+  public static final class Before {
+    private final Path file;
+    private final State state;
+
+    /** Whether a write by the command might leave the times as they are. */
+    private final boolean racy;
+
+    private Before(Path file, State state, boolean racy) {
+      this.file = file;
+      this.state = state;
+      this.racy = racy;
+    }
+  }
 
   private static final class Watched {
-    FileTimes times = FileTimes.NONE;
-    String digest = UNKNOWN;
-    boolean readAgain;
-    volatile boolean everWritten;
+    final State first;
+    State latest;
+
+    /** Whether any write since the latest state has changed the times. */
+    boolean settled;
+
+    long allowance = ALLOWANCE;
+    int changes;
+
+    Watched(State first, boolean settled) {
+      this.first = first;
+      this.latest = first;
+      this.settled = settled;
+    }
+
+    synchronized State look(Path file, boolean settles) {
+      if (settles && changes <= CHANGES_AWAITED) {
+        FileTimes.ofRegular(file).settle();
+      }
+      Instant now = Instant.now();
+      FileTimes times = FileTimes.ofRegular(file);
+      boolean changed = times.wasWrittenSince(latest.times());
+      if (changed || !settled) {
+        settled = (settles && changes <= CHANGES_AWAITED) || !times.mayHaveChangedAfter(now);
+        changes += changed ? 1 : 0;
+        latest = times.isRegularFile() ? readAgain(file, times) : State.ABSENT;
+      }
+      return latest.with(times);
+    }
+
+    private State readAgain(Path file, FileTimes times) {
+      if (times.size() > allowance) {
+        return State.unread(file, times);
+      }
+      allowance -= times.size();
+      return State.read(file, times, digestOfStart(file, times.size()));
+    }
   }
 
   private final Map<Path, Watched> files = new ConcurrentHashMap<>();
@@ -55,102 +137,177 @@ public final class WatchedFiles {
   }
 
   /** Reads the files that have not been seen yet, in one pass. */
-  public void readAll(Collection<Path> wanted) {
-    Map<Path, Watched> unread = new LinkedHashMap<>();
-    wanted.stream()
-        .filter(it -> !files.containsKey(it))
-        .forEach(it -> unread.put(it, new Watched()));
-    read(unread, onReading);
-    files.putAll(unread);
+  public void readNew(Collection<Path> wanted) {
+    read(wanted.stream().filter(it -> !files.containsKey(it)).toList(), onReading);
   }
 
-  /** Spares some files that are known as outputs their first reading. */
-  public void skipAll(Collection<Path> outputs) {
-    outputs.forEach(it -> files.putIfAbsent(it, new Watched()));
+  /**
+   * Reads the files whose present contents are not known, in one pass. No command may be running.
+   */
+  public void readAll(Collection<Path> wanted) {
+    read(wanted.stream().filter(it -> !isKnown(it)).toList(), onReading);
+  }
+
+  private boolean isKnown(Path file) {
+    Watched known = files.get(file);
+    return known != null && known.look(file, true).hasDigest();
+  }
+
+  /** Spares a file whose contents do not matter its first reading, unless it is small. */
+  public void skip(Path file) {
+    files.computeIfAbsent(
+        file, any -> new Watched(State.unread(file, FileTimes.ofRegular(file)), false));
   }
 
   /** Returns the digest that {@link #readAll} has found; empty if the file could not be read. */
   public Optional<String> digestOf(Path file) {
-    Watched known = files.getOrDefault(file, new Watched());
-    synchronized (known) {
-      return Optional.of(known.digest).filter(it -> !it.equals(UNKNOWN));
+    return latest(file)
+        .filter(it -> it.times().isRegularFile() && it.hasDigest())
+        .map(State::version);
+  }
+
+  /** Returns the times that {@link #readAll} has found. */
+  public FileTimes timesOf(Path file) {
+    return latest(file).map(State::times).orElse(FileTimes.NONE);
+  }
+
+  /** Returns whether {@link #readAll} has found a version of a file. */
+  public boolean holds(Path file, String version) {
+    return version.startsWith(STAMP)
+        ? version.equals(stampOf(timesOf(file)))
+        : digestOf(file).filter(version::equals).isPresent();
+  }
+
+  private Optional<State> latest(Path file) {
+    Watched known = files.get(file);
+    if (known == null) {
+      return Optional.empty();
     }
+    synchronized (known) {
+      return Optional.of(known.latest);
+    }
+  }
+
+  /** Returns whether a file has been written since it was first seen, and not only appended to. */
+  public boolean wasRewritten(Path file) {
+    Watched known = files.get(file);
+    if (known == null || !known.first.times().isRegularFile()) {
+      return false;
+    }
+    State now = known.look(file, true);
+    return now.times().isRegularFile()
+        && now.times().wasWrittenSince(known.first.times())
+        && !hasOnlyGrown(file, known.first, now);
   }
 
   /** Notes the state of a file, which need not exist, before a command that names it. */
   public Before before(Path file) {
     FileTimes times = FileTimes.ofRegular(file);
     if (!times.isRegularFile()) {
-      return new Before(file, times, "", false);
+      return new Before(file, State.ABSENT, false);
     }
-    Watched known = files.get(file);
-    if (known == null) {
-      Watched first = new Watched();
-      read(Map.of(file, first), any -> {});
-      known = files.computeIfAbsent(file, any -> first);
-      times = FileTimes.ofRegular(file);
+    if (!files.containsKey(file)) {
+      read(List.of(file), any -> {});
     }
-    // Waiting for the next tick before each command would slow down a batch with a log.
-    boolean racy = known.everWritten && times.mayHaveChangedAfter(Instant.now());
+    Watched known = watched(file);
     synchronized (known) {
-      return new Before(file, times, times.equals(known.times) ? known.digest : UNKNOWN, racy);
+      return known.settled && !times.wasWrittenSince(known.latest.times())
+          ? new Before(file, known.latest.with(times), false)
+          : new Before(file, known.look(file, true), !known.settled);
     }
   }
 
   /** Returns what the command has seen of the file; empty if it was none, or cannot be read. */
   public Optional<NamedFile> after(Before before) {
-    FileTimes times = FileTimes.ofRegular(before.file());
-    if (!times.isRegularFile() && !before.times().isRegularFile()) {
-      return Optional.empty();
+    State found = before.state;
+    FileTimes times = FileTimes.ofRegular(before.file);
+    if (!times.isRegularFile() || !(before.racy || times.wasWrittenSince(found.times()))) {
+      return found.version().isEmpty() || found.version().equals(NamedFile.UNKNOWN)
+          ? Optional.empty()
+          : Optional.of(NamedFile.read(found.version()));
     }
-    Watched known = files.computeIfAbsent(before.file(), any -> new Watched());
-    if (times.isRegularFile() && (before.racy() || times.wasWrittenSince(before.times()))) {
-      known.everWritten = true;
-      return Optional.of(new NamedFile(before.digest(), true));
-    }
-    String digest = before.digest().equals(UNKNOWN) ? readAgain(before, known) : before.digest();
-    return digest.equals(UNKNOWN) && !Files.isReadable(before.file())
-        ? Optional.empty()
-        : Optional.of(new NamedFile(digest, false));
+    State left = watched(before.file).look(before.file, false);
+    Effect effect =
+        found.version().isEmpty()
+            ? Effect.CREATED
+            : hasOnlyGrown(before.file, found, left) ? Effect.APPENDED : Effect.REWRITTEN;
+    return Optional.of(new NamedFile(found.version(), left.version(), effect));
   }
 
-  private String readAgain(Before before, Watched known) {
-    synchronized (known) {
-      if (known.times.wasWrittenSince(before.times())
-          && (!known.readAgain || before.times().size() <= CHEAP_TO_READ)) {
-        known.readAgain = true;
-        read(Map.of(before.file(), known), any -> {});
-      }
-      return known.times.wasWrittenSince(before.times()) ? UNKNOWN : known.digest;
+  private Watched watched(Path file) {
+    return files.computeIfAbsent(file, any -> new Watched(State.ABSENT, true));
+  }
+
+  private static boolean hasOnlyGrown(Path file, State then, State now) {
+    long size = then.times().size();
+    return now.times().size() > size
+        && (then.edges().isEmpty()
+            ? digestOfStart(file, size).equals(then.version())
+            : edgesOf(file, size).equals(then.edges()));
+  }
+
+  private static String edgesOf(Path file, long size) {
+    int length = (int) Math.min(EDGE, size);
+    byte[] edges = new byte[2 * length];
+    try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
+      in.readFully(edges, 0, length);
+      in.seek(size - length);
+      in.readFully(edges, length, length);
+      return Sha256.inBrief(edges);
+    } catch (IOException e) {
+      return NamedFile.UNKNOWN;
+    }
+  }
+
+  private static String stampOf(FileTimes times) {
+    return STAMP + Sha256.inBrief(times.size() + " " + times.modified());
+  }
+
+  private static String digestOfStart(Path file, long bytes) {
+    // Unlike a channel, this stream is not closed by an interrupt.
+    try (InputStream in = new FileInputStream(file.toFile())) {
+      return Sha256.inBrief(in.readNBytes((int) bytes));
+    } catch (IOException e) {
+      return NamedFile.UNKNOWN;
     }
   }
 
   /**
    * The times come first, so a write during the reading makes them outdated, and not the digest.
    */
-  private void read(Map<Path, Watched> some, Consumer<FileDigests> observer) {
+  private void read(List<Path> some, Consumer<FileDigests> observer) {
+    Map<Path, State> states = new LinkedHashMap<>();
     List<Path> readable = new ArrayList<>();
-    some.forEach((file, watched) -> {
-      watched.times = FileTimes.ofRegular(file);
-      watched.digest = UNKNOWN;
-      watched.times.settle();
-      if (watched.times.isRegularFile() && Files.isReadable(file)) {
+    for (Path file : some) {
+      FileTimes times = FileTimes.ofRegular(file);
+      times.settle();
+      State state =
+          times.isRegularFile() ? State.read(file, times, NamedFile.UNKNOWN) : State.ABSENT;
+      if (states.put(file, state) == null && times.isRegularFile() && Files.isReadable(file)) {
         readable.add(file);
       }
-    });
+    }
     while (!readable.isEmpty()) {
       FileDigests digests = new FileDigests(readable, cacheDirectory);
       observer.accept(digests);
       try {
         for (DigestedFile each : digests.read()) {
-          some.getOrDefault(each.path(), new Watched()).digest =
-              each.digest().substring(0, DIGEST_LENGTH);
+          states.computeIfPresent(
+              each.path(),
+              (any, it) -> new State(it.times(), Sha256.shortened(each.digest()), it.edges()));
         }
-        return;
+        break;
       } catch (FileDigests.Unreadable e) {
         // The command reports that, if it needs the file.
         readable.remove(e.position);
       }
     }
+    states.forEach((file, state) -> {
+      Watched known = files.computeIfAbsent(file, any -> new Watched(state, true));
+      synchronized (known) {
+        known.latest = state;
+        known.settled = true;
+      }
+    });
   }
 }

@@ -8,6 +8,7 @@ import io.agentsync.cli.live.UserEnvironment;
 import io.agentsync.cli.render.agent.SyncReport;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.internal.location.DatabaseUrl;
+import io.agentsync.internal.location.GitRepository;
 import io.agentsync.journal.Location;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
@@ -33,6 +34,9 @@ public final class Invocation {
 
   /** The environment variable that gives a command its agent ID. */
   public static final String AGENT_VARIABLE = "AGENT_SYNC_AGENT";
+
+  /** Tells a command that the store in its environment is a repository's, which nobody named. */
+  private static final String REPOSITORY_STORE = "SYNC_DIAG_REPOSITORY_STORE";
 
   private final Console console;
   private final GlobalOptions options;
@@ -236,7 +240,19 @@ public final class Invocation {
     } else {
       environment.remove(DefaultStore.VARIABLE);
     }
+    environment.compute(
+        REPOSITORY_STORE, (name, old) -> usesRepositoryStore() ? storeLocation().absolute() : null);
     ScopeOption.export(scope(), environment);
+  }
+
+  /**
+   * Returns whether the store is the one that the worktrees of this repository share by default.
+   */
+  public boolean usesRepositoryStore() {
+    StoreLocation store = storeLocation();
+    Optional<String> location = Optional.of(store.location());
+    return (!store.given() || (!hasStoreOption() && variable(REPOSITORY_STORE).equals(location)))
+        && GitRepository.store(directory()).map(Location::of).equals(location);
   }
 
   /** Returns whether the store is the one that all of a user's projects get if they name none. */

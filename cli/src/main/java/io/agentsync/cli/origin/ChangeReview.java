@@ -1,13 +1,18 @@
 package io.agentsync.cli.origin;
 
-import io.agentsync.cli.digest.FileTimes;
+import io.agentsync.cli.origin.EnvironmentDigest.Part;
+import io.agentsync.cli.origin.FileReview.Finding;
+import io.agentsync.cli.origin.FileReview.Use;
+import io.agentsync.cli.origin.FileReview.Verdict;
+import io.agentsync.cli.origin.OnChange.Mode;
 import io.agentsync.internal.command.ResultReview.Decision;
 import io.agentsync.internal.command.ResultReview.Proceed;
+import io.agentsync.internal.command.ResultReview.Records;
 import io.agentsync.internal.command.ResultReview.Stored;
 import io.agentsync.model.report.Origin;
 import io.agentsync.model.report.Origin.NamedFile;
+import io.agentsync.model.report.Origin.Place;
 import io.agentsync.model.report.StageCall;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -24,115 +30,67 @@ import java.util.TreeSet;
  */
 final class ChangeReview {
 
-  /** A file that the command of a result has named. */
-  private record Use(int input, int word, Path path, NamedFile then) {}
-
   private final StageOrigins now;
+  private final Records records;
+  private final JobWork job;
 
-  /** The results that run again in any case, because their own input has changed. */
+  /** The results that run again in any case. */
   private final Set<Integer> renewed = new HashSet<>();
 
-  private final Set<Integer> withOtherEnvironment = new HashSet<>();
-  private final Set<Integer> fromOtherDirectory = new HashSet<>();
-  private final Set<Integer> withChangedFile = new HashSet<>();
+  /** The results that this run has already received in another call. */
+  private final Map<Integer, StageCall> calledOtherwise = new HashMap<>();
 
-  /** What {@code keep} records. */
-  private final Map<Integer, Origin> accepted = new HashMap<>();
+  private final Map<Integer, String> fromOtherPlace = new HashMap<>();
 
-  private final Set<String> earlierEnvironments = new HashSet<>();
-  private final SortedSet<String> directories = new TreeSet<>();
-  private final SortedSet<String> changedFiles = new TreeSet<>();
+  /** The changes that only the user can judge. */
+  private final List<Finding> doubts = new ArrayList<>();
 
   private boolean leadWasFirst;
 
-  ChangeReview(StageOrigins now, List<Stored> results) {
+  ChangeReview(StageOrigins now, Records records) {
     this.now = now;
-    List<Use> uses = new ArrayList<>();
-    for (Stored result : results) {
+    this.records = records;
+    this.job = now.jobWork(records);
+    List<Stored> ofThisCommand = new ArrayList<>();
+    Map<StageCall.At, Boolean> differs = new HashMap<>();
+    for (Stored result : records.results()) {
       // A worker that has been here in this run has given its lead the result on purpose.
       leadWasFirst |= result.received() && result.call().isEmpty();
       if (result.ofOtherCommand()) {
         renewed.add(result.input());
-      } else {
-        compareEnvironment(result);
-        compareDirectory(result);
-        addUses(result, uses);
+        continue;
       }
-    }
-    compareFiles(uses);
-  }
-
-  private void compareEnvironment(Stored result) {
-    String earlier = result.call().map(StageCall::environment).orElse(null);
-    if (earlier != null && !earlier.equals(now.environment.orElseThrow().text())) {
-      withOtherEnvironment.add(result.input());
-      earlierEnvironments.add(earlier);
-    }
-  }
-
-  private void compareDirectory(Stored result) {
-    Optional<String> then = result.origin().directory();
-    if (then.isPresent() && now.directory.isPresent() && !then.equals(now.directory)) {
-      fromOtherDirectory.add(result.input());
-      directories.add(then.get());
-      accepted.put(result.input(), new Origin(now.directory, Map.of()));
-    }
-  }
-
-  private void addUses(Stored result, List<Use> uses) {
-    if (!result.origin().files().isEmpty()) {
-      List<String> words = now.stage.words(result.input());
+      ofThisCommand.add(result);
       result
-          .origin()
-          .files()
-          .forEach((word, file) ->
-              now.pathOf(words, word)
-                  .ifPresent(path -> uses.add(new Use(result.input(), word, path, file))));
+          .call()
+          .filter(it -> differs.computeIfAbsent(it, this::differsFromNow))
+          .ifPresent(it -> calledOtherwise.put(result.input(), it.call()));
+      Places.ifOther(result.origin().place(), now.place)
+          .ifPresent(it -> fromOtherPlace.put(result.input(), it));
     }
-  }
-
-  private void compareFiles(List<Use> uses) {
-    // A file that every command has written is an output or a log.
-    Set<Path> inputs = new HashSet<>();
-    uses.stream().filter(it -> !it.then().written()).forEach(it -> inputs.add(it.path()));
-    now.files.readAll(inputs);
-    now.files.skipAll(uses.stream().map(Use::path).toList());
-    List<Use> changed =
-        uses.stream().filter(it -> inputs.contains(it.path()) && hasChanged(it)).toList();
-    changed.stream().filter(this::followsItself).forEach(it -> renewed.add(it.input()));
-    Map<Integer, Map<Integer, NamedFile>> present = new HashMap<>();
-    for (Use use : changed) {
-      if (!renewed.contains(use.input())) {
-        withChangedFile.add(use.input());
-        changedFiles.add(NamedPaths.nameIn(now.stage.words(use.input()).get(use.word())));
-        present
-            .computeIfAbsent(use.input(), any -> new HashMap<>())
-            .put(
-                use.word(),
-                new NamedFile(now.files.digestOf(use.path()).orElseThrow(), use.then().written()));
+    for (Finding each : new FileReview(now, job, ofThisCommand, now::counts).findings()) {
+      if (each.verdict() == Verdict.RUN_AGAIN) {
+        renewed.add(each.use().result().input());
+      } else {
+        doubts.add(each);
       }
     }
-    present.forEach((input, files) ->
-        accepted.merge(input, new Origin(Optional.empty(), files), Origin::updatedBy));
-    accepted.keySet().removeAll(renewed);
+    doubts.removeIf(it -> renewed.contains(it.use().result().input()));
   }
 
-  /** A file that is gone has not changed, and neither has one that the command has created. */
-  private boolean hasChanged(Use use) {
-    String then = use.then().digest();
-    return !then.isEmpty()
-        && now.files.digestOf(use.path()).filter(it -> !it.equals(then)).isPresent();
+  /** A retry may bring a fresh token. */
+  private boolean differsFromNow(StageCall.At earlier) {
+    return partThatDiffers(earlier.call())
+        .filter(it -> it != Part.SECRETS || !job.hasFailedSince(earlier.time()))
+        .isPresent();
   }
 
-  /** Returns whether a change of the file is the usual way to give its command other input. */
-  private boolean followsItself(Use use) {
-    return now.isOfInput(use.word())
-        || (now.stage instanceof Stage.Step
-            && now.run.filter(it -> FileTimes.wasWrittenAfter(use.path(), it.began())).isPresent());
+  private Optional<Part> partThatDiffers(StageCall earlier) {
+    return now.environment.orElseThrow().differenceFrom(earlier.environment());
   }
 
   Decision decision() {
-    StopText text = new StopText(now.stage, now.run.isPresent(), renewed);
+    StopText text = now.stopText(renewed);
     Decision decision = decide(text);
     return leadWasFirst && decision instanceof Proceed proceed && !proceed.repeated().isEmpty()
         ? text.ofEarlyLead(proceed.repeated())
@@ -140,24 +98,57 @@ final class ChangeReview {
   }
 
   private Decision decide(StopText text) {
-    if (now.changed.equals(Optional.of(OnChange.KEEP))) {
-      return new Proceed(renewed, accepted);
+    if (now.changed.keeps()) {
+      return new Proceed(
+          renewed, accepted(), now.previous.map(it -> it.adoptions(records, job)).orElse(Map.of()));
     }
     // Repeating would give the first call the answers of the second in the next run.
-    if (!withOtherEnvironment.isEmpty()) {
-      SortedSet<String> variables = new TreeSet<>();
-      earlierEnvironments.forEach(
-          it -> variables.addAll(now.environment.orElseThrow().differencesFrom(it)));
-      return text.ofEnvironment(withOtherEnvironment, variables);
+    if (!calledOtherwise.isEmpty()) {
+      return ofOtherCall(text);
     }
-    Set<Integer> doubted = new HashSet<>(fromOtherDirectory);
-    doubted.addAll(withChangedFile);
-    if (doubted.isEmpty() || now.changed.isPresent()) {
+    Set<Integer> doubted = new HashSet<>(fromOtherPlace.keySet());
+    doubts.forEach(it -> doubted.add(it.use().result().input()));
+    boolean repeatable = doubts.stream().allMatch(it -> it.verdict() == Verdict.ASK);
+    if (doubted.isEmpty() || (now.changed.is(Mode.REPEAT) && repeatable)) {
       doubted.addAll(renewed);
-      return new Proceed(doubted, Map.of());
+      return new Proceed(doubted, Map.of(), Map.of());
     }
-    return fromOtherDirectory.isEmpty()
-        ? text.ofFiles(doubted, changedFiles)
-        : text.ofDirectory(doubted, directories);
+    return fromOtherPlace.isEmpty() || now.changed.is(Mode.REPEAT)
+        ? text.ofFiles(doubted, doubts)
+        : text.ofPlace(doubted, new TreeSet<>(fromOtherPlace.values()), now.place);
+  }
+
+  private Decision ofOtherCall(StopText text) {
+    SortedSet<String> variables = new TreeSet<>();
+    for (StageCall earlier : Set.copyOf(calledOtherwise.values())) {
+      if (partThatDiffers(earlier).equals(Optional.of(Part.DIRECTORY))) {
+        return text.ofCallElsewhere(calledOtherwise.keySet());
+      }
+      variables.addAll(now.environment.orElseThrow().variablesOtherThan(earlier.environment()));
+    }
+    return text.ofEnvironment(calledOtherwise.keySet(), variables);
+  }
+
+  /** Returns what {@code keep} records. A pipe has no version that it could accept. */
+  private Map<Integer, Origin> accepted() {
+    Map<Integer, Map<String, NamedFile>> files = new TreeMap<>();
+    fromOtherPlace.keySet().forEach(it -> files.put(it, new HashMap<>()));
+    for (Finding each : doubts) {
+      Use use = each.use();
+      now.versions
+          .of(use.mention())
+          .filter(it -> !it.equals(Versions.PIPE))
+          .ifPresent(version ->
+              files
+                  .computeIfAbsent(use.result().input(), any -> new HashMap<>())
+                  .put(use.mention().key(), new NamedFile(version, version, use.then().effect())));
+    }
+    files.keySet().removeAll(renewed);
+    Map<Integer, Origin> accepted = new HashMap<>();
+    files.forEach((input, some) -> {
+      Place place = fromOtherPlace.containsKey(input) ? now.place : Place.NONE;
+      accepted.put(input, new Origin(place, some, Optional.empty(), true, Optional.empty()));
+    });
+    return accepted;
   }
 }

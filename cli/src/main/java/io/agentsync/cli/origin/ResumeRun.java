@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.model.text.Programs;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -28,17 +27,27 @@ public record ResumeRun(long id, Instant began, String secret, Optional<String> 
   private static final String SECRET = "salt";
   private static final String DIRECTORY = "in";
   private static final String CHANGED = "changed";
+  private static final String EXEMPT = "exempt";
+  private static final String LINE = "line";
 
   /** Passes the facts on to the command of {@code resume}, after {@link Programs#export}. */
   public static void export(
-      Invocation call, Optional<OnChange> changed, Map<String, String> environment) {
+      Invocation call, OnChange changed, CallLine line, Map<String, String> environment) {
     Programs.exportFact(environment, BEGAN, String.valueOf(System.currentTimeMillis()));
     Programs.exportFact(environment, SECRET, UUID.randomUUID().toString());
     if (call.usesOwnDefaultStore()) {
-      String directory = HexFormat.of().formatHex(ownDirectory(call).getBytes(UTF_8));
-      Programs.exportFact(environment, DIRECTORY, directory);
+      export(environment, DIRECTORY, List.of(ownDirectory(call)));
     }
-    changed.ifPresent(it -> Programs.exportFact(environment, CHANGED, it.toString()));
+    changed.mode().ifPresent(it -> Programs.exportFact(environment, CHANGED, it.toString()));
+    export(environment, EXEMPT, changed.exempt().stream().map(Path::toString).toList());
+    export(environment, LINE, line.ifShowable().words());
+  }
+
+  private static void export(Map<String, String> environment, String name, List<String> texts) {
+    if (!texts.isEmpty()) {
+      byte[] bytes = String.join("\0", texts).getBytes(UTF_8);
+      Programs.exportFact(environment, name, HexFormat.of().formatHex(bytes));
+    }
   }
 
   /** Returns the run that this process belongs to, if any. */
@@ -48,33 +57,49 @@ public record ResumeRun(long id, Instant began, String secret, Optional<String> 
     if (starts.isEmpty()) {
       return Optional.empty();
     }
-    Map<String, String> facts = Programs.facts(variable, call.scope().job()).get(0);
+    Map<String, String> facts = Programs.facts(variable, call.scope().job()).getFirst();
     return Optional.of(
         new ResumeRun(
-            starts.get(0).toEpochMilli(),
+            starts.getFirst().toEpochMilli(),
             fact(facts, BEGAN, "\\d{1,18}")
                 .map(it -> Instant.ofEpochMilli(Long.parseLong(it)))
-                .orElse(starts.get(0)),
+                .orElse(starts.getFirst()),
             facts.getOrDefault(SECRET, ""),
-            fact(facts, DIRECTORY, "(?:\\p{XDigit}{2})++")
-                .map(it -> new String(HexFormat.of().parseHex(it), UTF_8))));
+            texts(facts, DIRECTORY).stream().findFirst()));
   }
 
-  /** Returns the {@code --changed} of the innermost {@code resume} that has one, for any job. */
-  static Optional<OnChange> passedOn(Invocation call) {
-    return Programs.facts(call.variable(Programs.VARIABLE).orElse(""), Optional.empty()).stream()
-        .flatMap(it -> OnChange.named(it.getOrDefault(CHANGED, "")).stream())
-        .reduce((outer, inner) -> inner);
+  /** Returns the {@code --changed} of all enclosing calls of {@code resume}, for any job. */
+  static OnChange passedOn(Invocation call) {
+    OnChange all = new OnChange(Optional.empty(), List.of());
+    for (Map<String, String> facts : enclosing(call)) {
+      List<Path> exempt =
+          texts(facts, EXEMPT).stream().flatMap(it -> Mentions.resolve(call, it).stream()).toList();
+      all = new OnChange(OnChange.Mode.named(facts.getOrDefault(CHANGED, "")), exempt).within(all);
+    }
+    return all;
+  }
+
+  /** Returns the line of the enclosing call whose mode counts, or else of the outermost one. */
+  static Optional<CallLine> line(Invocation call) {
+    return enclosing(call).stream()
+        .reduce((outer, inner) -> inner.containsKey(CHANGED) ? inner : outer)
+        .map(it -> new CallLine(texts(it, LINE)));
+  }
+
+  private static List<Map<String, String>> enclosing(Invocation call) {
+    return Programs.facts(call.variable(Programs.VARIABLE).orElse(""), Optional.empty());
   }
 
   /** Returns the working directory of this process, without links. */
   static String ownDirectory(Invocation call) {
-    Path directory = call.directory().toAbsolutePath();
-    try {
-      return directory.toRealPath().toString();
-    } catch (IOException deleted) {
-      return directory.toString();
-    }
+    return WorkNotes.real(call.directory()).toString();
+  }
+
+  private static List<String> texts(Map<String, String> facts, String name) {
+    return fact(facts, name, "\\p{XDigit}++")
+        .filter(it -> it.length() % 2 == 0)
+        .map(it -> List.of(new String(HexFormat.of().parseHex(it), UTF_8).split("\0", -1)))
+        .orElse(List.of());
   }
 
   private static Optional<String> fact(Map<String, String> facts, String name, String form) {

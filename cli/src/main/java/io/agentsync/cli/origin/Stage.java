@@ -1,8 +1,7 @@
 package io.agentsync.cli.origin;
 
 import java.util.List;
-import java.util.function.IntFunction;
-import java.util.function.IntPredicate;
+import java.util.Optional;
 
 /** The commands of one call of {@code step}, {@code fanout} or {@code exec --deliver-to}. */
 public sealed interface Stage {
@@ -10,41 +9,27 @@ public sealed interface Stage {
   /** Returns the ID of the stage's gather. */
   String id();
 
-  /** Returns the program and the final arguments for the input at a position. */
-  List<String> words(int input);
+  /** Returns the program and its arguments. */
+  List<String> command();
 
   /** The command of {@code step}. */
-  record Step(String id, List<String> command) implements Stage {
-
-    @Override
-    public List<String> words(int input) {
-      return command;
-    }
-  }
+  record Step(String id, List<String> command) implements Stage {}
 
   /** The command of {@code exec}. */
-  record Worker(String id, String agent, List<String> command) implements Stage {
-
-    @Override
-    public List<String> words(int input) {
-      return command;
-    }
-  }
+  record Worker(String id, String agent, List<String> command) implements Stage {}
 
   /**
    * The commands of {@code fanout}.
    *
-   * @param ofInput tests whether the word at a position is made from the input
-   * @param isInput tests whether it is the name of an input of {@code --files}, whose contents are
-   *     already part of its worker's name
+   * @param command has the placeholder wherever an input goes, also if it is appended
    */
-  record Batch(
-      String id, IntFunction<List<String>> commands, IntPredicate ofInput, IntPredicate isInput)
-      implements Stage {
+  record Batch(String id, List<String> command, String placeholder, List<Input> inputs)
+      implements Stage {}
 
-    @Override
-    public List<String> words(int input) {
-      return commands.apply(input);
-    }
-  }
+  /**
+   * One input of a batch.
+   *
+   * @param contents the digest of a file of {@code --files}, which is part of its worker's name
+   */
+  record Input(String text, Optional<String> contents) {}
 }

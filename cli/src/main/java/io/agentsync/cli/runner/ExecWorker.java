@@ -9,6 +9,7 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.live.ReceiptReader;
 import io.agentsync.cli.live.SignalHandlers;
 import io.agentsync.cli.origin.StageOrigins;
+import io.agentsync.cli.origin.WorkNotes;
 import io.agentsync.cli.render.agent.JobReceipt;
 import io.agentsync.internal.delivery.Courier;
 import io.agentsync.model.AgentConflictException;
@@ -187,6 +188,9 @@ final class ExecWorker {
     if (exitCode == 0 && result.isFinished()) {
       return deliverOnce(0);
     }
+    watch
+        .flatMap(it -> it.end().work())
+        .ifPresent(it -> WorkNotes.record(synchronizer, id, agent, it));
     signals.ifPresent(SignalHandlers::close);
     return ExitCode.DONE;
   }

@@ -5,6 +5,7 @@ import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.live.SignalHandlers;
+import io.agentsync.cli.origin.CallLine;
 import io.agentsync.cli.origin.OnChange;
 import io.agentsync.cli.origin.ResumeRun;
 import io.agentsync.internal.command.CommandFailure;
@@ -33,7 +34,8 @@ public final class ProgramRunner implements ProgramCommand, AutoCloseable {
   private final AgentSynchronizer synchronizer;
   private final List<String> command;
   private final boolean keepsStderr;
-  private final Optional<OnChange> changed;
+  private final OnChange changed;
+  private final CallLine line;
   private final Consumer<ReopenReport> onPrepared;
   private final String jobId;
   private final ExecJob job;
@@ -49,7 +51,8 @@ public final class ProgramRunner implements ProgramCommand, AutoCloseable {
       AgentSynchronizer synchronizer,
       List<String> command,
       boolean keepsStderr,
-      Optional<OnChange> changed,
+      OnChange changed,
+      CallLine line,
       Consumer<ReopenReport> onPrepared) {
     this.call = call;
     this.signal = new StopSignal(call.time());
@@ -57,6 +60,7 @@ public final class ProgramRunner implements ProgramCommand, AutoCloseable {
     this.command = command;
     this.keepsStderr = keepsStderr;
     this.changed = changed;
+    this.line = line;
     this.onPrepared = onPrepared;
     this.jobId = call.jobFor("resume");
     this.job = new ExecJob(call, synchronizer, NAME, ExecJob.KILL_AFTER);
@@ -85,7 +89,7 @@ public final class ProgramRunner implements ProgramCommand, AutoCloseable {
     ProcessBuilder builder = CommandRun.builder(call, command, true);
     call.prepareEnvironment(builder.environment(), agent);
     Programs.export(builder.environment(), jobId, call.time().now().wall());
-    ResumeRun.export(call, changed, builder.environment());
+    ResumeRun.export(call, changed, line, builder.environment());
     if (call.quiet()) {
       Programs.exportQuiet(builder.environment());
     }

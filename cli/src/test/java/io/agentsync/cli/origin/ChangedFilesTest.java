@@ -275,7 +275,7 @@ class ChangedFilesTest {
   @Test
   void afterAnEditDuringTheBatch_onlyTheEarlierResultsAreOutdated() {
     String prompt = project.write("prompt.txt", "old\n");
-    String code = "cat \"$2\"; case $1 in b) echo new >\"$2\"; sleep 0.1; esac";
+    String code = "cat \"$2\"; case $1 in b) echo new >\"$2\"; esac";
     List<String> command = List.of("sh", project.script(code), "{}", prompt);
     project.fanout(ABC, command, "-P1");
 
@@ -308,17 +308,6 @@ class ChangedFilesTest {
     Files.delete(Path.of(command.get(1)));
 
     assertFree(project.fanout(ABC, command));
-  }
-
-  @Test
-  void aProgramInADirectoryOfThePathIsNotAnInput() throws IOException {
-    project.environment.put("PATH", project.directory.resolve("bin") + ":/usr/bin");
-    String model = project.write("bin/model", project.counting("echo old"));
-    Checkout.makeExecutable(Path.of(model));
-    project.stage(Kind.STEP, List.of(model));
-    project.write("bin/model", project.counting("echo new"));
-
-    assertFree(project.stage(Kind.STEP, List.of(model)));
   }
 
   @ParameterizedTest

@@ -3,10 +3,8 @@ package io.agentsync.cli.origin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.testing.Tool.Ran;
-import io.agentsync.model.text.Programs;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -123,22 +121,17 @@ class ChangedWorkersTest {
     assertThat(resultOf(project.gather("a"), "a")).isEqualTo("second");
   }
 
-  private void beginRun() {
-    project.environment.remove(Programs.VARIABLE);
-    Programs.export(project.environment, "j", Instant.now());
-  }
-
   @Test
   void aWorkerFailsTheJob_ifTheLeadOfItsRunHasAlreadyReceivedItsOldResult() {
     deliver("a", "old");
     project.gather("a");
-    beginRun();
+    project.beginRun();
     project.gather("a");
 
     assertThat(project.exec("a", List.of("echo", "new")).code()).isEqualTo(2);
     assertThat(project.isHealthy()).isFalse();
 
-    beginRun();
+    project.beginRun();
     deliver("a", "new");
     assertThat(resultOf(project.gather("a"), "a")).isEqualTo("new");
   }
@@ -147,7 +140,7 @@ class ChangedWorkersTest {
   void aFallbackDoesNotHideThatTheLeadWasFirst() {
     deliver("a", "old");
     project.gather("a");
-    beginRun();
+    project.beginRun();
     project.gather("a");
 
     project.exec("a", List.of("echo", "new"));
@@ -158,7 +151,7 @@ class ChangedWorkersTest {
 
   @Test
   void theSecondRoundOfAWorkerMayBeRetried() {
-    beginRun();
+    project.beginRun();
     deliver("a", "draft");
     project.gather("a");
     project.exec("a", List.of("false"));
@@ -170,7 +163,7 @@ class ChangedWorkersTest {
 
   @Test
   void aResultThatIsHeldBackRemembersItsEnvironment() {
-    beginRun();
+    project.beginRun();
     deliver("a", "answer");
     project.exec("a", List.of("false"));
     project.environment.put("MODEL", "large");
@@ -180,7 +173,7 @@ class ChangedWorkersTest {
 
   @Test
   void oneRunMayGatherOneWorkerTwice() {
-    beginRun();
+    project.beginRun();
     deliver("a", "first");
     project.gather("a");
 

@@ -2,20 +2,22 @@ package io.agentsync.cli.origin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.cli.origin.Project.Call;
+import io.agentsync.cli.origin.GeneratedJob.Argument;
+import io.agentsync.cli.origin.GeneratedJob.Line;
+import io.agentsync.cli.origin.JobModel.End;
+import io.agentsync.cli.origin.JobModel.Mishap;
+import io.agentsync.cli.origin.JobModel.Option;
+import io.agentsync.cli.origin.JobPlayer.Played;
 import io.agentsync.cli.origin.Project.Kind;
-import io.agentsync.cli.testing.Tool.Ran;
 import io.agentsync.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -25,10 +27,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Plays random batches and jobs with edits and {@code redo} between their runs (JOB-16). The model
- * has no store: an answer is a function of the present files, unless the user has asked to keep an
- * older one. Each run has to print the model's answers, and to pay only for the answers that are
- * new.
+ * Plays random jobs with logs, outputs and loops, whose commands sometimes fail, and whose user
+ * edits files between and during their runs (JOB-16). Each call has to print the answers of the
+ * {@link JobModel}, and to stop and to pay only where the model does.
+ *
+ * <p>Two properties need no model: an unchanged rerun of a healthy job is free, and following the
+ * advice clears a stop.
  *
  * <p>The system property {@code agentsync.seed} sets the first seed.
  */
@@ -37,145 +41,168 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(300)
 class GeneratedEditsTest {
 
-  private static final List<String> INPUTS = List.of("a", "b", "c", "d");
+  private static final int TURNS = 6;
 
-  /** An answer that the user has paid for, and the prompt for which it is known to be good. */
-  private record Answer(String text, String goodFor, String ownFile) {}
+  /**
+   * The lines that one pass through the job has reached. Like {@code set -e}, a failure ends it.
+   */
+  private record Pass(List<Played> lines) {
+
+    End end() {
+      return lines.getLast().end();
+    }
+
+    boolean hasStopped() {
+      return end() == End.STOP || end() == End.EDITED;
+    }
+  }
 
   @TempDir Path directory;
 
-  private final Map<String, Answer> answers = new HashMap<>();
-  private final Map<String, String> files = new HashMap<>();
-  private final List<String> story = new ArrayList<>();
-  private Project project;
   private Random random;
-  private Kind kind;
+  private GeneratedJob job;
+  private JobPlayer player;
+  private boolean underResume;
+  private List<String> inputsOfBatches = GeneratedJob.INPUTS;
+  private int edits;
 
   static LongStream seeds() {
-    return LongStream.range(TestSize.SEED, TestSize.SEED + TestSize.of(9, 300));
+    return LongStream.range(TestSize.SEED, TestSize.SEED + TestSize.of(6, 150));
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
   void job16_aRunPrintsTheAnswersOfTheModel_orStops(long seed) throws IOException {
-    project = new Project(directory);
-    random = new Random(seed);
-    kind = List.of(Kind.values()).get(Math.floorMod(seed, Kind.values().length));
-    project.script("echo $1 >>\"$4\"; echo $1 $(cat \"$2\" \"$3\")");
-    edit("prompt");
-    INPUTS.forEach(this::edit);
-    for (int turn = 0; turn < 30; turn++) {
-      switch (random.nextInt(10)) {
-        case 0, 1 -> edit("prompt");
-        case 2 -> edit(anyInput());
-        case 3 -> redo();
-        case 4 -> project.write("log", "a note of turn " + turn);
-        default -> run(List.of("", "", "keep", "repeat").get(random.nextInt(4)));
+    // With neighboring seeds, Random would begin with the same choices.
+    random = Random.from(new SplittableRandom(seed));
+    job = GeneratedJob.of(random);
+    player = new JobPlayer(directory, job);
+    underResume = random.nextInt(3) > 0;
+    try {
+      createFiles();
+      for (int turn = 0; turn < TURNS; turn++) {
+        for (int changes = turn == 0 ? 0 : 1 + random.nextInt(2); changes > 0; changes--) {
+          changeSomething();
+        }
+        if (random.nextInt(5) < 2) {
+          planMishap(turn > 0 && random.nextInt(3) > 0);
+        }
+        runAndCheck(anyOption());
+      }
+    } catch (AssertionError e) {
+      throw new AssertionError(
+          "Seed %d:%n%s%n%s".formatted(seed, player.story(), e.getMessage()), e);
+    }
+  }
+
+  private void createFiles() throws IOException {
+    for (String file : job.files(false)) {
+      if (!file.endsWith(".out") || random.nextInt(5) == 0) {
+        player.edit(file, "v0\n");
+      }
+    }
+    for (String log : job.files(true)) {
+      if (random.nextBoolean()) {
+        player.edit(log, "");
       }
     }
   }
 
-  private String anyInput() {
-    return INPUTS.get(random.nextInt(INPUTS.size()));
+  private <T> T any(List<T> choices) {
+    return GeneratedJob.any(random, choices);
   }
 
-  /** With so few versions, an edit often undoes an earlier one, or only touches the file. */
-  private void edit(String name) {
-    files.put(name, name + random.nextInt(3));
-    project.write(name + ".txt", files.get(name) + "\n");
-    story.add("write " + files.get(name));
+  private String anyFile(boolean log) {
+    return job.files(log).isEmpty() ? "unnamed.txt" : any(job.files(log));
   }
 
-  private void redo() {
-    story.add("redo");
-    assertThat(project.tool().run("redo", "s").code()).as("%s", story).isIn(0, 3);
-    answers.clear();
+  private void changeSomething() throws IOException {
+    switch (random.nextInt(10)) {
+      case 0 -> player.delete(anyFile(random.nextInt(3) > 0));
+      case 1 -> player.edit(anyFile(true), "rotated%d\n".formatted(++edits));
+      case 2, 3 -> redo(any(job.lines()));
+      case 4 ->
+          inputsOfBatches = GeneratedJob.INPUTS.subList(random.nextInt(2), 2 + random.nextInt(2));
+      // With so few versions, an edit often undoes an earlier one, or only touches the file.
+      default -> player.edit(anyFile(false), "v%d\n".formatted(random.nextInt(3)));
+    }
   }
 
-  private void run(String option) {
-    String[] options = option.isEmpty() ? new String[0] : new String[] {"--changed", option};
-    switch (kind) {
-      case FANOUT -> {
-        List<String> some = INPUTS.subList(random.nextInt(2), 3 + random.nextInt(2));
-        check(some, option, project.fanout(some, command("{}"), options));
+  private void redo(Line line) {
+    boolean whole = line.kind() == Kind.STEP || random.nextBoolean();
+    player.redo(line, whole ? List.of() : List.of(any(line.inputs())));
+  }
+
+  /** Without {@code redo}, most commands would not run. */
+  private void planMishap(boolean withRedo) {
+    Line line = any(job.lines());
+    if (withRedo) {
+      player.redo(line, List.of());
+    }
+    List<String> own =
+        line.arguments().stream().map(Argument::name).filter(job.files(false)::contains).toList();
+    String file = own.isEmpty() || random.nextInt(3) == 0 ? anyFile(false) : any(own);
+    player.plan(
+        line.command(any(line.inputs())),
+        random.nextBoolean()
+            ? new Mishap.Failure(random.nextBoolean())
+            : new Mishap.Edit(file, "saved%d\n".formatted(++edits)));
+  }
+
+  private Option anyOption() {
+    String mode = any(List.of("", "", "", "", "keep", "repeat"));
+    return new Option(mode, random.nextInt(6) == 0 ? anyFile(random.nextInt(4) == 0) : "");
+  }
+
+  private void runAndCheck(Option option) throws IOException {
+    boolean undisturbed = !player.hasPlannedEdit();
+    Pass pass = run(option);
+    player.cancelPlans();
+    if (pass.end() == End.FAILURE && random.nextBoolean()) {
+      // The script retries, within the same run.
+      pass = pass(option);
+    }
+    if (pass.hasStopped() && random.nextInt(4) > 0) {
+      pass = followAdvice(pass, option.exempt());
+    }
+    if (pass.end() == End.SUCCESS && undisturbed && job.isHealthy() && random.nextBoolean()) {
+      assertThat(run(new Option("", option.exempt())).lines())
+          .as("an unchanged rerun")
+          .allMatch(it -> it.end() == End.SUCCESS && it.paid().isEmpty());
+    }
+  }
+
+  private Pass followAdvice(Pass stopped, String exempt) throws IOException {
+    int at = stopped.lines().size() - 1;
+    String err = stopped.lines().getLast().err();
+    List<String> offered =
+        Stream.of("--changed keep", "--changed repeat", "redo").filter(err::contains).toList();
+    assertThat(offered).as(err).hasSize(2);
+    String advice = any(offered);
+    if (advice.equals("redo")) {
+      player.redo(job.lines().get(at), List.of());
+    }
+    Pass next = run(new Option(advice.equals("redo") ? "" : advice.split(" ", 2)[1], exempt));
+    if (next.lines().size() == at + 1) {
+      assertThat(next.hasStopped()).as("a stop in spite of %s", advice).isFalse();
+    }
+    return next;
+  }
+
+  private Pass run(Option option) throws IOException {
+    player.beginRun(underResume);
+    return pass(option);
+  }
+
+  private Pass pass(Option option) throws IOException {
+    List<Played> lines = new ArrayList<>();
+    for (Line line : job.lines()) {
+      lines.add(
+          player.play(line.kind() == Kind.FANOUT ? line.with(inputsOfBatches) : line, option));
+      if (lines.getLast().end() != End.SUCCESS) {
+        break;
       }
-      case STEP -> {
-        String input = anyInput();
-        check(List.of(input), option, project.stage(kind, command(input), options));
-      }
-      case EXEC -> runWorkers(option, options);
     }
-  }
-
-  private void runWorkers(String option, String... options) {
-    Map<String, String> expected = new TreeMap<>();
-    for (String worker : List.of("a", "b")) {
-      if (check(List.of(worker), option, project.exec(worker, command(worker), options))) {
-        expected.put(worker, answers.get(worker).text());
-      }
-    }
-    Ran lead = project.gather("a,b");
-    Map<String, String> results = new TreeMap<>();
-    lead.json().get("results").forEachEntry((worker, it) -> results.put(worker, it.asString()));
-    assertThat(results).as("%s", story).isEqualTo(expected);
-    assertThat(lead.code()).as("%s", story).isEqualTo(expected.size() == 2 ? 0 : 1);
-    // As the guide says, a gather that has failed needs this before its next run.
-    project.tool().run("resume");
-  }
-
-  private List<String> command(String input) {
-    String folder = project.directory + "/";
-    return List.of(
-        "sh",
-        folder + "ask.sh",
-        input,
-        folder + "prompt.txt",
-        folder + input + ".txt",
-        folder + "log");
-  }
-
-  /** Compares a call with the model, and returns whether the model lets it run. */
-  private boolean check(List<String> inputs, String option, Call call) {
-    story.add("run %s %s".formatted(inputs, option));
-    List<String> doubted = inputs.stream().filter(this::isDoubted).toList();
-    if (option.isEmpty() && !doubted.isEmpty()) {
-      assertThat(call.code()).as("%s", story).isEqualTo(2);
-      assertThat(call.err()).as("%s", story).contains(doubted.size() + " stored result");
-      assertThat(call.calls()).as("%s", story).isEmpty();
-      assertThat(call.out()).as("%s", story).isEmpty();
-      return false;
-    }
-    List<String> paid = new ArrayList<>();
-    for (String input : inputs) {
-      String text = "%s %s %s\n".formatted(input, files.get("prompt"), files.get(input));
-      if (needsCall(input) || (option.equals("repeat") && doubted.contains(input))) {
-        paid.add(input);
-      } else {
-        text = answers.get(input).text();
-      }
-      answers.put(input, new Answer(text, files.get("prompt"), files.get(input)));
-    }
-    assertThat(call.code()).as("%s: %s", story, call.err()).isZero();
-    assertThat(call.calls()).as("%s", story).isEqualTo(paid);
-    if (kind != Kind.EXEC) {
-      assertThat(call.out())
-          .as("%s", story)
-          .isEqualTo(
-              inputs.stream().map(it -> answers.get(it).text()).collect(Collectors.joining()));
-    }
-    return true;
-  }
-
-  private boolean needsCall(String input) {
-    return !answers.containsKey(input) || (kind == Kind.FANOUT && hasOtherFile(input));
-  }
-
-  private boolean isDoubted(String input) {
-    return !needsCall(input)
-        && (hasOtherFile(input) || !answers.get(input).goodFor().equals(files.get("prompt")));
-  }
-
-  private boolean hasOtherFile(String input) {
-    return !answers.get(input).ownFile().equals(files.get(input));
+    return new Pass(lines);
   }
 }

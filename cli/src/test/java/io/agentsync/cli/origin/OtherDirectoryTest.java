@@ -95,8 +95,45 @@ class OtherDirectoryTest {
     assertThat(in("zenith", Kind.STEP).code()).isZero();
   }
 
+  private void createWorktrees(String main) throws IOException {
+    project.write(main + "/.git/HEAD", "ref: refs/heads/main\n");
+    project.write(main + "/.git/worktrees/feature/commondir", "../..\n");
+    project.write("feature/.git", "gitdir: ../" + main + "/.git/worktrees/feature\n");
+    Files.createDirectory(directory.resolve(main + "/.git/agent-sync"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void job16_aResultFromAnotherWorktreeStopsTheStage(Kind kind) throws IOException {
+    createWorktrees("main");
+    in("feature", kind);
+
+    Call call = in("main", kind);
+
+    assertThat(call.cost()).isEqualTo("2");
+    assertThat(call.err()).contains("another worktree, feature");
+  }
+
   @Test
-  void theStoreOfARepositoryIsNotAffected() throws IOException {
+  void aRepositoryMayBeMovedWithItsStore() throws IOException {
+    createWorktrees("old");
+    in("old", Kind.STEP);
+    Files.move(directory.resolve("old"), directory.resolve("new"));
+
+    assertThat(in("new", Kind.STEP).cost()).isEqualTo("0");
+  }
+
+  @Test
+  void worktreesShareTheResultsOfAStoreThatTheyName() throws IOException {
+    createWorktrees("main");
+    project.environment.put("AGENT_SYNC_STORE", project.path("main/.git/agent-sync"));
+    in("feature", Kind.STEP);
+
+    assertThat(in("main", Kind.STEP).cost()).isEqualTo("0");
+  }
+
+  @Test
+  void anotherDirectoryOfTheSameWorktreeDoesNotCount() throws IOException {
     project.write("repository/.git/HEAD", "ref: refs/heads/main\n");
     Path store = Files.createDirectory(directory.resolve("repository/.git/agent-sync"));
     in("repository/a", Kind.STEP);

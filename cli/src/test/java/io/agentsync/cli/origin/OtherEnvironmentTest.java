@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.origin.Project.Call;
 import io.agentsync.cli.origin.Project.Kind;
-import io.agentsync.model.text.Programs;
+import io.agentsync.cli.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +19,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -36,12 +37,7 @@ class OtherEnvironmentTest {
   void createProject() throws IOException {
     project = new Project(directory);
     command = List.of("sh", project.script("[ \"$1\" != bad ] && echo answer"));
-    beginRun();
-  }
-
-  private void beginRun() {
-    project.environment.remove(Programs.VARIABLE);
-    Programs.export(project.environment, "j", Instant.now());
+    project.beginRun();
   }
 
   private Call with(String model, Kind kind, String... options) {
@@ -66,7 +62,7 @@ class OtherEnvironmentTest {
   void theNextRunReplaysTheFirstCall_andStopsTheSecondAgain(Kind kind) {
     with("small", kind);
     with("large", kind);
-    beginRun();
+    project.beginRun();
 
     Call first = with("small", kind);
 
@@ -79,7 +75,7 @@ class OtherEnvironmentTest {
   @EnumSource
   void theEnvironmentOfAnotherRunDoesNotCount(Kind kind) {
     with("small", kind);
-    beginRun();
+    project.beginRun();
 
     assertThat(with("large", kind).code()).isZero();
   }
@@ -106,6 +102,40 @@ class OtherEnvironmentTest {
     project.environment.put("ATTEMPT", "2");
 
     assertThat(project.fanout(List.of("a", "bad"), command).calls()).containsExactly("bad");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void job16_anotherDirectoryStopsTheStage_evenInANamedStore(Kind kind) throws IOException {
+    with("small", kind);
+    Tool web = project.tool().inDirectory(Files.createDirectory(directory.resolve("web")));
+
+    Call call = project.stage(web, kind, command, "--changed=repeat");
+
+    assertThat(call.cost()).isEqualTo("2");
+    assertThat(call.err()).contains("in another directory", "another stage ID");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"API_TOKEN, true, 0", "API_TOKEN, false, 2", "MODEL, true, 2", "TOKEN_FILE, true, 2"})
+  void job16_onlyASecretMayDiffer_andOnlyAfterAFailure(String name, boolean fails, String cost) {
+    project.environment.put(name, "first-value");
+    project.step("plan", command);
+    project.step("write", List.of(fails ? "false" : "true"));
+    project.environment.put(name, "second-value");
+
+    assertThat(project.step("plan", command).cost()).isEqualTo(cost);
+  }
+
+  @Test
+  void neitherAnEarlierFailureNorAStopLetsASecretDiffer() {
+    project.step("probe", List.of("false"));
+    for (String token : List.of("first-value", "second-value")) {
+      project.environment.put("API_TOKEN", token);
+      project.step("plan", command);
+    }
+
+    assertThat(project.step("plan", command).cost()).isEqualTo("2");
   }
 
   @ParameterizedTest
@@ -139,7 +169,7 @@ class OtherEnvironmentTest {
   @Test
   void aCleanupDeletesTheCallsOfOldReplays() throws IOException {
     with("small", Kind.FANOUT);
-    beginRun();
+    project.beginRun();
     with("small", Kind.FANOUT);
 
     project.tool().at(Instant.now().plus(Duration.ofDays(31))).run("cleanup", "--older-than=365d");

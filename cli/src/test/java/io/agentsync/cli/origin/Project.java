@@ -5,11 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.agentsync.cli.testing.QuickStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
+import io.agentsync.model.text.Programs;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +31,15 @@ final class Project {
   }
 
   /** What a call of the tool has done, with the first argument of each script that it has run. */
-  record Call(int code, String out, String err, List<String> calls) {}
+  record Call(int code, String out, String err, List<String> calls) {
+
+    /** Returns the exit code and the calls, as in {@code 0 a b}. */
+    String cost() {
+      return (code + " " + String.join(" ", calls)).strip();
+    }
+  }
+
+  private static final int TICK_MILLIS = 30;
 
   final Path directory;
   final Map<String, String> environment = new HashMap<>();
@@ -88,6 +98,41 @@ final class Project {
   /** Runs the batch s. */
   Call fanout(List<String> inputs, List<String> command, String... options) {
     return run(tool(), inputs, line(List.of("fanout", "s"), options, command));
+  }
+
+  /** Runs a step, which may be tried again if it has failed. */
+  Call step(String id, List<String> command, String... options) {
+    Call call = run(tool(), List.of(), line(List.of("step", id), options, command));
+    if (call.code() == 1) {
+      tool().run("resume");
+    }
+    return call;
+  }
+
+  /** Returns a command that notes its call, and then runs some code with arguments. */
+  List<String> shell(String code, String... arguments) {
+    List<String> words =
+        new ArrayList<>(List.of("sh", write("run" + code.hashCode(), counting(code))));
+    words.addAll(List.of(arguments));
+    return words;
+  }
+
+  String path(String name) {
+    return directory.resolve(name).toString();
+  }
+
+  /** Writes a file as a user does, who is not as quick as one tick of the clock. */
+  String edit(String name, String text) throws InterruptedException {
+    Thread.sleep(TICK_MILLIS);
+    String path = write(name, text);
+    Thread.sleep(TICK_MILLIS);
+    return path;
+  }
+
+  /** Makes the following calls those of a new run of {@code resume}. */
+  void beginRun() {
+    environment.remove(Programs.VARIABLE);
+    Programs.export(environment, "j", Instant.now());
   }
 
   /** Runs a command once as the stage s. A batch gets the input a, as its last argument. */

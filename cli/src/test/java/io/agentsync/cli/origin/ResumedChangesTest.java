@@ -11,6 +11,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -148,13 +149,62 @@ class ResumedChangesTest {
   }
 
   @Test
-  void theDirectoryOfResumeCounts_soAScriptMayChangeItsOwn() throws Exception {
+  void job16_aStageStopsOnlyIfItsOwnDirectoryAndThatOfResumeBothDiffer() throws Exception {
     String job =
         "sync-diag resume -- sh -c 'cd \"$0\" && sync-diag step s --timeout 2m -- echo it' ";
     shell("mkdir a b; " + job + "a");
 
-    assertThat(shell(job + "b").out()).isEqualTo("it\n");
-    assertThat(shell("cd b; " + job + "../a").err()).contains("another directory");
+    assertThat(shell(job + "b; cd b; " + job + "../a").out()).isEqualTo("it\nit\n");
+    assertThat(shell("cd b; " + job + ".").err()).contains("another directory");
+  }
+
+  @Test
+  void theStopPrintsTheLineOfResume_whichRunsAsItIs() throws Exception {
+    String job = "sync-diag resume -- sh -c 'sync-diag step s --timeout 2m -- cat text'";
+    Ran stop = shell("echo old >text; " + job + " >/dev/null; echo new >text; " + job);
+    List<String> lines = stop.err().lines().filter(it -> it.contains("--changed")).toList();
+
+    assertThat(lines).hasSize(2).allMatch(it -> it.strip().startsWith("sync-diag resume "));
+    assertThat(shell("unset AGENT_SYNC_JOB; " + lines.getLast()).out()).isEqualTo("new\n");
+  }
+
+  @Test
+  void resumeExemptsAFileForAStageInAnotherDirectory() throws Exception {
+    String job =
+        "sync-diag resume --changed keep=a/db -- sh -c 'cd a; sync-diag step s --timeout 2m -- cat db'";
+
+    assertThat(shell("mkdir a; echo old >a/db; " + job + "; echo new >a/db; " + job).out())
+        .isEqualTo("old\nold\n");
+  }
+
+  @Test
+  void aStageUnderResumeKnowsTheStoreOfItsRepository() throws Exception {
+    String job = "sync-diag resume -- sync-diag step s --timeout 2m -- echo it";
+    shell(
+        """
+        mkdir -p main/.git/agent-sync main/.git/worktrees/other other; echo ref >main/.git/HEAD
+        echo ../.. >main/.git/worktrees/other/commondir
+        echo gitdir: ../main/.git/worktrees/other >other/.git; cd main
+        """
+            + job);
+
+    assertThat(shell("cd other; " + job).err()).contains("another worktree");
+  }
+
+  @Test
+  void whatAStoppedBatchHasWrittenIsTheWorkOfTheJob() throws Exception {
+    String review = "sync-diag step review --timeout 2m -- cat draft";
+    shell(
+        "echo rough >draft; "
+            + review
+            + """
+
+            echo a | sync-diag fanout revise -- sh -c 'echo half >$0; touch began; sleep 60' draft &
+            until [ -e began ]; do sleep 0.1; done
+            kill $!; wait
+            """);
+
+    assertThat(shell(review).out()).isEqualTo("rough\n");
   }
 
   @Test

@@ -111,7 +111,13 @@ record GatherExplainer(SyncPoint point, Map<String, String> names) {
   private static Event ofOrigin(OriginRecord record, Gather gather) {
     return switch (record) {
       case MadeFrom it ->
-          new Event("origin", it.agent(), effect("recorded what its result is made from"));
+          new Event(
+              "origin",
+              it.agent(),
+              effect(
+                  it.origin().files().isEmpty()
+                      ? "recorded its work"
+                      : "recorded what its result is made from"));
       case Called it ->
           new Event("call", it.agent(), effect("recorded a digest of its environment"));
       case Revise it -> {

@@ -4,6 +4,7 @@ import io.agentsync.internal.command.CommandBatch;
 import io.agentsync.internal.command.ResultReview;
 import io.agentsync.internal.delivery.DelayedWrites;
 import io.agentsync.internal.naming.WorkerNames;
+import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.StoreException;
@@ -42,11 +43,10 @@ public final class BatchRun {
     // A failing store ends the lead's wait at its deadline, but the results that the workers are
     // still trying to deliver would end with this process.
     DelayedWrites delays = batch.delayedWrites();
-    StageGate gate = new StageGate(job.context, plan.id(), batch.review());
     while (true) {
       try {
         return ResumedRun.<Supplier<Gathered<Object>>, RuntimeException>ofBatch(
-                job, plan.id(), batch, me -> run(runner, gate, plan.id()))
+                job, plan.id(), batch, me -> run(runner, job.context, plan.id(), batch.review()))
             .call()
             .get();
       } catch (StoreException e) {
@@ -59,17 +59,29 @@ public final class BatchRun {
 
   /** A refusal is thrown only later, because the batch's own agent has not failed. */
   private static Supplier<Gathered<Object>> run(
-      FanOutRunner<Object> runner, StageGate gate, String id) throws InterruptedException {
+      FanOutRunner<Object> runner, ScopeContext context, String id, ResultReview review)
+      throws InterruptedException {
+    StageGate gate = new StageGate(context, id, review);
     ResultReview.Stop stop = runner.pass(gate).stop().orElse(null);
     if (stop != null) {
-      return () -> {
-        throw stop.refusal();
-      };
+      return refusing(stop);
     }
     Gathered<Object> gathered = runner.awaitOutcome();
     if (gathered.success()) {
+      ResultReview atEnd = review.atEnd().orElse(null);
+      stop =
+          atEnd == null ? null : runner.pass(new StageGate(context, id, atEnd)).stop().orElse(null);
+      if (stop != null) {
+        return refusing(stop);
+      }
       gate.recordCall(WorkerNames.ofLead(id), true);
     }
     return () -> gathered;
+  }
+
+  private static Supplier<Gathered<Object>> refusing(ResultReview.Stop stop) {
+    return () -> {
+      throw stop.refusal();
+    };
   }
 }

@@ -4,10 +4,12 @@ import io.agentsync.internal.agent.Deliveries;
 import io.agentsync.internal.agent.JoinedAgent;
 import io.agentsync.internal.command.CommandFailure;
 import io.agentsync.internal.command.ResultReview;
+import io.agentsync.internal.command.ResultReview.Adoption;
 import io.agentsync.internal.command.ResultReview.Decision;
 import io.agentsync.internal.command.ResultReview.Proceed;
 import io.agentsync.internal.command.ResultReview.Stop;
 import io.agentsync.internal.delivery.Courier;
+import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.lead.GatherLead;
 import io.agentsync.internal.lead.GatherOwner;
 import io.agentsync.internal.naming.StoredNames;
@@ -15,6 +17,7 @@ import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.rerun.StoredOrigins;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.InputUpdate;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.OriginOperations;
@@ -23,16 +26,19 @@ import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.Names;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Origin;
 import io.agentsync.model.report.StageCall;
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.StoredPayload;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -84,9 +90,8 @@ public final class StageGate {
    */
   public Passage passInputs(List<StoredNames.Input> inputs, List<String> shown)
       throws InterruptedException {
-    Optional<Long> run = review.call().map(StageCall::run);
     Passage passage =
-        pass(true, it -> StoredOrigins.ofInputs(id, it, inputs, run), Optional.empty());
+        pass(true, it -> StageRecords.ofInputs(id, it, inputs, review), Optional.empty());
     if (passage.stop().isPresent()) {
       failStage(passage.workers(), shown, passage.stop().get());
     }
@@ -100,29 +105,12 @@ public final class StageGate {
     Passage passage =
         pass(
             false,
-            it -> StoredOrigins.ofWorker(it, worker, run),
+            it -> StageRecords.of(StoredOrigins.ofWorker(it, worker, run)),
             Optional.of(WorkerNames.ofCommand(context.scope().id(), worker, command)));
     if (passage.stop().isPresent()) {
       failAgent(worker, role, Optional.of(id), passage.stop().get().failure());
     }
     return passage;
-  }
-
-  /** Returns what the review decides, and changes nothing. */
-  public static Decision preview(StoredOrigins found, ResultReview review) {
-    return judge(found, review, Optional.empty());
-  }
-
-  private static Decision judge(
-      StoredOrigins found, ResultReview review, Optional<String> command) {
-    List<ResultReview.Stored> results = new ArrayList<>();
-    found
-        .results()
-        .forEach((input, it) ->
-            results.add(
-                new ResultReview.Stored(
-                    input, it.origin(), it.call(), isOfOtherCommand(it, command), it.received())));
-    return review.judge(results);
   }
 
   /**
@@ -138,31 +126,34 @@ public final class StageGate {
 
   /** The command is present if the names of the workers do not already stand for it. */
   private Passage pass(
-      boolean leads, Function<Gather, StoredOrigins> reader, Optional<String> command)
+      boolean leads, Function<Gather, StageRecords> reader, Optional<String> command)
       throws InterruptedException {
     while (true) {
-      StoredOrigins found = context.gathers().reader().follow(gather, leads, reader).orElse(null);
-      if (found != null && found.stoppedBefore()) {
+      StageRecords records = context.gathers().reader().follow(gather, leads, reader).orElse(null);
+      if (records != null && records.found().stoppedBefore()) {
         failAgent(WorkerNames.ofStop(id), "lead", Optional.empty(), STOPPED_BEFORE);
       }
-      if (found == null || found.results().isEmpty()) {
+      if (records == null || records.isEmpty()) {
         return Passage.OPEN;
       }
-      Decision decision = judge(found, review, command);
+      StoredOrigins found = records.found();
+      Decision decision = records.judgedBy(review, context, command);
       if (Thread.interrupted()) {
         // The review may not have read its files to the end.
         throw new InterruptedException("Interrupted while checking the results of " + id + ".");
       }
       Map<How, List<String>> revisions = revisions(found, decision, command);
       Optional<Stop> stop = decision instanceof Stop it ? Optional.of(it) : Optional.empty();
-      if (!revisions.isEmpty()
-          && (context.job().cancellation().isPresent() || (!leads && isWorking(found)))) {
+      Map<Integer, Adoption> adopted = decision instanceof Proceed it ? it.adopted() : Map.of();
+      boolean changes = !revisions.isEmpty() || !adopted.isEmpty();
+      if (changes && (context.job().cancellation().isPresent() || (!leads && isWorking(found)))) {
         // The stage is refused for that reason.
         return Passage.OPEN;
       }
-      if (!revisions.isEmpty() && !found.open()) {
+      if (changes && !found.open()) {
         context.job().reopening().reopenToRevise(id, found.attempt());
       } else if (write(found, decision, revisions)) {
+        adopt(records, adopted);
         boolean finished =
             decision instanceof Proceed proceed
                 && found.results().size() - proceed.repeated().size() == found.workers().size();
@@ -174,10 +165,6 @@ public final class StageGate {
   /** Keeping a result for a worker that is running in another process would discard its work. */
   private boolean isWorking(StoredOrigins found) {
     return !context.job().reopening().running(id, Set.copyOf(found.workers())).isEmpty();
-  }
-
-  private static boolean isOfOtherCommand(StoredOrigins.Result result, Optional<String> command) {
-    return command.isPresent() && result.command().isPresent() && !result.command().equals(command);
   }
 
   private static Map<How, List<String>> revisions(
@@ -200,7 +187,7 @@ public final class StageGate {
       return stop.doubted().contains(input) ? Optional.of(How.HOLD) : Optional.empty();
     }
     if (((Proceed) decision).repeated().contains(input)) {
-      if (!isOfOtherCommand(result, command)) {
+      if (!result.isOfOtherThan(command)) {
         return Optional.of(How.DROP);
       }
       // If the new command fails, the script may fall back on the one that has made this result.
@@ -231,6 +218,29 @@ public final class StageGate {
       context.session().runAll(gather, origins);
     }
     return true;
+  }
+
+  /** Delivers the results of a batch's previous command for the workers of its present one. */
+  private void adopt(StageRecords records, Map<Integer, Adoption> adopted)
+      throws InterruptedException {
+    if (adopted.isEmpty()) {
+      return;
+    }
+    List<String> workers = records.found().workers();
+    GatherPlan plan =
+        new GatherPlan(
+            Names.sorted(workers), workers.size(), Optional.empty(), context.settings().timeout());
+    context.job().resuming().prepareForLead(id, plan);
+    ResultValues values = new ResultValues(context.store(), context.scope());
+    for (Map.Entry<Integer, Adoption> each : adopted.entrySet()) {
+      Adoption it = each.getValue();
+      StoredPayload value = Objects.requireNonNull(records.formerValues().get(it.worker()));
+      courier(workers.get(each.getKey()))
+          .deliver(new Courier.Made(values.onDemand(it.worker(), value), it.origin()));
+      if (Thread.interrupted()) {
+        throw new InterruptedException("Interrupted while keeping the results of " + id + ".");
+      }
+    }
   }
 
   /** Leads an attempt in which every worker without a result has failed. */

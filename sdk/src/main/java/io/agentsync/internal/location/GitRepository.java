@@ -23,20 +23,29 @@ public final class GitRepository {
    * @return the path, or empty if the directory is not in a repository
    */
   public static Optional<Path> store(Path directory) {
-    return commonDirectory(directory).map(common -> common.resolve(STORE));
+    return gitDirectory(directory).flatMap(GitRepository::common).map(it -> it.resolve(STORE));
   }
 
-  /** Returns the Git directory that all worktrees share, or empty outside a repository. */
-  private static Optional<Path> commonDirectory(Path directory) {
+  /**
+   * Returns Git's name for the worktree that contains a directory, which stays the same if either
+   * is moved. The name of the main worktree is empty.
+   */
+  public static Optional<String> worktree(Path directory) {
+    return gitDirectory(directory)
+        .map(git -> common(git).equals(Optional.of(git)) ? "" : String.valueOf(git.getFileName()));
+  }
+
+  /** Returns the Git directory of the worktree, or empty outside a repository. */
+  private static Optional<Path> gitDirectory(Path directory) {
     for (Path at = absolute(directory); at != null; at = at.getParent()) {
       Path git = at.resolve(".git");
       if (read(git.resolve("HEAD")).isPresent()) {
-        return common(git);
+        return resolve(git, "");
       }
       // In a worktree or submodule, .git is a file that points to the Git directory.
       String pointer = read(git).orElse("");
       if (pointer.startsWith(POINTER)) {
-        return resolve(at, pointer.substring(POINTER.length())).flatMap(GitRepository::common);
+        return resolve(at, pointer.substring(POINTER.length()));
       }
     }
     return Optional.empty();

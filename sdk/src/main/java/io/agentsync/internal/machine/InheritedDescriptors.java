@@ -56,6 +56,14 @@ public final class InheritedDescriptors {
     return words;
   }
 
+  /** Returns whether a command gets a descriptor as a pipe from which it can read. */
+  public static boolean isReadablePipe(String number) {
+    return ProcFiles.words(System.getProperty(NUMBERS, "")).contains(number)
+        && Descriptor.read(number)
+            .filter(it -> it.type() == Descriptor.FIFO && !it.flags().isWriteOnly())
+            .isPresent();
+  }
+
   private static String warning(String number, String reason) {
     return "the command will not get file descriptor %s, because %s. If the command needs it, open it inside the command, with bash -c. Otherwise, close it with %s>&-."
         .formatted(number, reason, number);

@@ -10,8 +10,10 @@ import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Names;
+import io.agentsync.model.report.StageHistory;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +36,14 @@ public final class JobStages {
         new SyncPointReader(
             SyncPointJournals.WITHOUT_PAYLOADS, StoreView.of(store).prefetch(names));
     names.forEach(name -> reader.read(name).ifPresent(it -> gathers.put(name.id(), it.state())));
+  }
+
+  /** Returns what the commands of each gather have done. */
+  public List<StageHistory> histories() {
+    List<StageHistory> histories = new ArrayList<>();
+    gathers.forEach(
+        (id, point) -> point.gather().ifPresent(it -> histories.add(it.queries().history(id))));
+    return histories;
   }
 
   /** Returns the gathers that hold results, and have ended later than the given gather. */

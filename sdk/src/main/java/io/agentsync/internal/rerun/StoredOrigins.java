@@ -4,6 +4,7 @@ import io.agentsync.internal.naming.StoredNames;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
+import io.agentsync.model.report.CommandWork;
 import io.agentsync.model.report.Origin;
 import io.agentsync.model.report.StageCall;
 import java.time.Instant;
@@ -23,13 +24,15 @@ import java.util.Set;
  * @param results the results, by the position of their input
  * @param stoppedBefore whether the caller's run has stopped the stage, and this call would hide
  *     that
+ * @param works what the stage's commands have done
  */
 public record StoredOrigins(
     long attempt,
     boolean open,
     List<String> workers,
     Map<Integer, Result> results,
-    boolean stoppedBefore) {
+    boolean stoppedBefore,
+    List<CommandWork.By> works) {
 
   /**
    * One stored result.
@@ -42,9 +45,15 @@ public record StoredOrigins(
       List<String> names,
       boolean held,
       Origin origin,
-      Optional<StageCall> call,
+      Optional<StageCall.At> call,
       Optional<String> command,
-      boolean received) {}
+      boolean received) {
+
+    /** Returns whether it is known to be the result of another command line. */
+    public boolean isOfOtherThan(Optional<String> present) {
+      return present.isPresent() && command.isPresent() && !command.equals(present);
+    }
+  }
 
   /**
    * Finds the results for the inputs of a step or a batch.
@@ -73,7 +82,13 @@ public record StoredOrigins(
         new HashSet<>(
             run.map(Instant::ofEpochMilli).map(newest.origins()::heldSince).orElse(Set.of()));
     results.values().forEach(it -> it.names().forEach(stopped::remove));
-    return new StoredOrigins(newest.number(), newest.open(), workers, results, !stopped.isEmpty());
+    return new StoredOrigins(
+        newest.number(),
+        newest.open(),
+        workers,
+        results,
+        !stopped.isEmpty(),
+        List.copyOf(newest.origins().works()));
   }
 
   /** Finds the result of a worker whose name the user has chosen. */
@@ -88,7 +103,12 @@ public record StoredOrigins(
     // The lead was first, and the script now falls back on the command of the old result.
     boolean stopped = received && result.held() && result.call().isEmpty();
     return new StoredOrigins(
-        newest.number(), newest.open(), only, stored ? Map.of(0, result) : Map.of(), stopped);
+        newest.number(),
+        newest.open(),
+        only,
+        stored ? Map.of(0, result) : Map.of(),
+        stopped,
+        List.copyOf(newest.origins().works()));
   }
 
   private static Result result(

@@ -9,9 +9,11 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.GatherWorkers;
+import io.agentsync.model.report.StageHistory;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -255,6 +257,26 @@ public final class GatherQueries {
   /** Returns when the first attempt began. */
   public Moment firstOpenedAt() {
     return attempts.began;
+  }
+
+  /** Returns what the commands of all attempts have done (JOB-16). */
+  public StageHistory history(String id) {
+    Optional<Instant> lastFailure =
+        gather.attempts().reversed().stream().flatMap(it -> failureIn(it).stream()).findFirst();
+    return new StageHistory(
+        id, attempts.began.wall(), List.copyOf(gather.origins().works()), lastFailure);
+  }
+
+  /** The workers of a stop fail without having started. */
+  private static Optional<Instant> failureIn(Gather attempt) {
+    return attempt
+        .end()
+        .filter(it -> it.outcome() == SyncOutcome.TIMED_OUT)
+        .map(it -> it.at().wall())
+        .or(() ->
+            attempt.failedWorkers().stream().anyMatch(it -> attempt.startOf(it).isPresent())
+                ? Optional.of(attempt.changedAt().wall())
+                : Optional.empty());
   }
 
   /** Returns when the next attempt began, if there is one. */

@@ -7,15 +7,20 @@ import io.agentsync.internal.syncpoint.OriginRecord.MadeFrom;
 import io.agentsync.internal.syncpoint.OriginRecord.Revise;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
+import io.agentsync.model.report.CommandWork;
+import io.agentsync.model.report.CommandWork.Write;
 import io.agentsync.model.report.Origin;
 import io.agentsync.model.report.StageCall;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Map.Entry;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /**
  * The operations that write an {@link OriginRecord}. Each appends its record until the gather shows
@@ -24,7 +29,7 @@ import java.util.Set;
 public final class OriginOperations {
 
   /** This many files fit into a record. */
-  private static final int FILES_AT_ONCE = 5_000;
+  private static final int FILES_AT_ONCE = 2_000;
 
   private OriginOperations() {}
 
@@ -54,15 +59,25 @@ public final class OriginOperations {
 
   /** Splits an origin into parts that each fit into a record. */
   static List<Origin> parts(Origin origin) {
-    if (origin.files().size() <= FILES_AT_ONCE) {
+    List<Write> writes = origin.work().map(CommandWork::writes).orElse(List.of());
+    if (origin.files().size() + writes.size() <= FILES_AT_ONCE) {
       return origin.isEmpty() ? List.of() : List.of(origin);
     }
-    Map<Integer, Map<Integer, Origin.NamedFile>> parts = new HashMap<>();
+    List<Origin> parts = new ArrayList<>();
+    new TreeMap<>(origin.files())
+        .entrySet().stream()
+            .gather(Gatherers.windowFixed(FILES_AT_ONCE))
+            .map(some -> some.stream().collect(Collectors.toMap(Entry::getKey, Entry::getValue)))
+            .forEach(files -> parts.add(origin.withFiles(files)));
     origin
-        .files()
-        .forEach((word, file) ->
-            parts.computeIfAbsent(word / FILES_AT_ONCE, any -> new HashMap<>()).put(word, file));
-    return parts.values().stream().map(files -> new Origin(origin.directory(), files)).toList();
+        .work()
+        .ifPresent(work ->
+            (writes.isEmpty()
+                    ? Stream.of(writes)
+                    : writes.stream().gather(Gatherers.windowFixed(FILES_AT_ONCE)))
+                .forEach(
+                    some -> parts.add(Origin.of(new CommandWork(work.from(), work.to(), some)))));
+    return parts;
   }
 
   /** Splits workers into portions whose names each fit into a record. */
@@ -85,7 +100,7 @@ public final class OriginOperations {
     @Override
     public Step<Boolean> next(SyncPoint point, Moment now, String freshOp) {
       Gather gather = writable(point).orElse(null);
-      return gather == null || gather.origins().ofWork(worker).includes(origin)
+      return gather == null || gather.origins().knows(worker, origin)
           ? new Step.Done<>(gather != null)
           : new Step.Append<>(new MadeFrom(freshOp, worker, origin, now), this);
     }

@@ -1,8 +1,10 @@
 package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.syncpoint.Workers.Fate;
+import io.agentsync.model.report.CommandWork;
 import io.agentsync.model.report.Origin;
 import io.agentsync.model.report.StageCall;
+import io.agentsync.model.text.StoredPayload;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,9 +46,14 @@ public final class Origins {
 
   record Call(StageCall call, Set<String> workers, Instant at) {}
 
+  /** A log is created by one of the first commands, and other files matter only to their own. */
+  private static final int CREATORS_KEPT = 100;
+
   final Map<String, Held> held = new HashMap<>();
 
   private final Map<String, Origin> byWorker = new HashMap<>();
+
+  private final List<CommandWork.By> works = new ArrayList<>();
 
   /** The calls of the newest run that has made any. */
   private final List<Call> calls = new ArrayList<>();
@@ -66,6 +74,44 @@ public final class Origins {
     return byWorker.getOrDefault(worker, Origin.NONE);
   }
 
+  /** Returns what all commands have done, whatever has become of their results. */
+  public List<CommandWork.By> works() {
+    return Collections.unmodifiableList(works);
+  }
+
+  /**
+   * Returns the works that outlast a trim: the last of each agent that stays, and the first
+   * creations.
+   */
+  List<CommandWork.By> worksToKeep(Predicate<String> stays) {
+    Map<String, CommandWork> last = new HashMap<>();
+    works.forEach(it -> last.put(it.worker(), it.work()));
+    List<CommandWork.By> kept = new ArrayList<>();
+    int creators = 0;
+    for (CommandWork.By each : works) {
+      // A command with many files has several parts, which have ended at the same time.
+      boolean isLast = Objects.requireNonNull(last.get(each.worker())).to() == each.work().to();
+      boolean creates =
+          each.work().writes().stream().anyMatch(it -> it.effect() == Origin.Effect.CREATED);
+      if ((creates && creators++ < CREATORS_KEPT) || (isLast && stays.test(each.worker()))) {
+        kept.add(each);
+      }
+    }
+    return kept;
+  }
+
+  /** Returns whether recording an origin for a worker would change nothing. */
+  boolean knows(String worker, Origin origin) {
+    return ofWork(worker).includes(origin)
+        && origin.work().stream()
+            .allMatch(it -> works.lastIndexOf(new CommandWork.By(worker, it)) >= 0);
+  }
+
+  /** Returns a result that is held back. */
+  public Optional<StoredPayload> heldResult(String worker) {
+    return Optional.ofNullable(held.get(worker)).flatMap(it -> it.fate().result());
+  }
+
   /** Returns the digest of the command line that has made a result which is held back. */
   Optional<String> commandOfHeld(String worker) {
     return Optional.ofNullable(held.get(worker)).flatMap(Held::command);
@@ -84,18 +130,19 @@ public final class Origins {
   }
 
   /** Returns the first call by which a run has received the result of a worker. */
-  public Optional<StageCall> callOf(long run, String worker) {
+  public Optional<StageCall.At> callOf(long run, String worker) {
     Held result = held.get(worker);
     return inRun(run, result == null ? firstCall(worker) : result.call());
   }
 
   /** Does the same for the result that counts, or that the worker is about to deliver. */
   Optional<StageCall> callOfWork(long run, String worker) {
-    return inRun(run, firstCall(worker));
+    return inRun(run, firstCall(worker)).map(StageCall.At::call);
   }
 
-  private static Optional<StageCall> inRun(long run, Optional<Call> call) {
-    return call.map(Call::call).filter(it -> it.run() == run);
+  private static Optional<StageCall.At> inRun(long run, Optional<Call> call) {
+    return call.filter(it -> it.call().run() == run)
+        .map(it -> new StageCall.At(it.call(), it.at()));
   }
 
   private Optional<Call> firstCall(String worker) {
@@ -113,7 +160,8 @@ public final class Origins {
   }
 
   void add(String worker, Origin origin) {
-    byWorker.merge(worker, origin, Origin::updatedBy);
+    origin.work().ifPresent(it -> works.add(new CommandWork.By(worker, it)));
+    byWorker.merge(worker, origin.withFiles(origin.files()), Origin::updatedBy);
   }
 
   void called(StageCall call, Set<String> workers, Instant at) {

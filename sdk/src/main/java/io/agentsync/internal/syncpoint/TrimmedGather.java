@@ -13,6 +13,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Removed;
 import io.agentsync.internal.syncpoint.Workers.Fate;
 import io.agentsync.model.Moment;
+import io.agentsync.model.report.Origin;
 import io.agentsync.model.text.StoredPayload;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -131,6 +132,10 @@ public final class TrimmedGather {
     Map<String, Origins.Held> held = new TreeMap<>(oldest.origins().held);
     held.keySet().retainAll(left);
     held.forEach((worker, it) -> carry(oldest, worker, it.fate(), it.first()));
+    oldest
+        .origins()
+        .worksToKeep(it -> left.contains(it) || !oldest.attempts.hadWorker(it, oldest.number()))
+        .forEach(it -> add(new MadeFrom(op(), it.worker(), Origin.of(it.work()), record.at())));
     acceptedBefore(oldest)
         .forEach((worker, failure) -> {
           if (left.contains(worker)) {

@@ -181,7 +181,8 @@ public final class Secrets {
     commandForms = search.apply(ErrorSecrets.IN_COMMAND);
   }
 
-  private static boolean isSecret(String name, String value) {
+  /** Returns whether an environment variable holds a secret. */
+  public static boolean isSecret(String name, String value) {
     return SECRET_VARIABLE.matcher(name).find()
         && !HARMLESS_VARIABLE.matcher(name).find()
         && !PATH.matcher(value).matches();

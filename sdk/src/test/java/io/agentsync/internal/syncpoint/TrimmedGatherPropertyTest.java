@@ -287,7 +287,8 @@ class TrimmedGatherPropertyTest {
               now(),
               ErrorDetail.NONE,
               random.nextInt(4) == 0);
-      add(new MadeFrom(op(), worker, new Origin(Optional.of("in " + seconds), Map.of()), now()));
+      Origin origin = Origin.NONE.withFiles(Map.of("1", Origin.NamedFile.read("at" + seconds)));
+      add(new MadeFrom(op(), worker, origin, now()));
       add(result);
     }
 

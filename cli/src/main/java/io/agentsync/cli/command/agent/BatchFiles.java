@@ -1,6 +1,7 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.cli.render.agent.FanoutReport;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,9 @@ interface BatchFiles {
 
   /** Creates the directory, so that a failure shows before the first command. */
   void create();
+
+  /** Returns the directory that has the index. */
+  Path path();
 
   /** Writes the results that there are, and returns their files in the order of the inputs. */
   List<String> save(FanoutReport report);
@@ -22,6 +26,11 @@ interface BatchFiles {
       if (!inputs.isEmpty() || !directory.exists()) {
         directory.create();
       }
+    }
+
+    @Override
+    public Path path() {
+      return directory.path();
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.invocation.SuggestedCommand;
 import io.agentsync.cli.invocation.TypedArguments;
+import io.agentsync.cli.origin.CallLine;
 import io.agentsync.cli.origin.OnChange;
 import io.agentsync.cli.origin.Stage;
 import io.agentsync.cli.origin.StageOrigins;
@@ -62,10 +63,10 @@ import picocli.CommandLine.Spec;
         delivered is kept in a file. If the command succeeds but its result does not count, exec
         exits as deliver does.
 
-        In a job, another command line replaces the agent's result. If only a file on the command
-        line has changed, exec stops with exit code 2 until you add --changed keep or --changed repeat.
-        It does not notice a change to a program on the PATH, to the environment of another run, or to
-        a file that is named inside a shell string or that the command finds by itself.
+        In a job, another command line replaces the agent's result. If only a file that the command
+        mentions has changed, exec stops with exit code 2, and prints the line with --changed keep or
+        --changed repeat. It does not notice a change to a file that the command finds by itself, or
+        to the environment of another run.
 
         Otherwise, the command is not run if the gather already has a result from this agent.
         Outside a job, exec exits with 2 if that result is from another command line. In a job,
@@ -172,9 +173,9 @@ public final class ExecCommand extends Subcommand<Integer> {
   @Option(
       names = OnChange.OPTION,
       paramLabel = OnChange.LABEL,
-      converter = OnChange.Converter.class,
+      completionCandidates = OnChange.Candidates.class,
       description = OnChange.HELP + " Requires --deliver-to and a job.")
-  Optional<OnChange> changed = Optional.empty();
+  List<String> changed = List.of();
 
   public ExecCommand(Invocation call) {
     super(call);
@@ -188,7 +189,13 @@ public final class ExecCommand extends Subcommand<Integer> {
     Optional<StageOrigins> origins =
         gatherId
             .filter(any -> call.scope().isJob())
-            .map(id -> new StageOrigins(call, new Stage.Worker(id, agent, command), changed));
+            .map(id ->
+                new StageOrigins(
+                    call,
+                    new Stage.Worker(id, agent, command),
+                    OnChange.of(call, changed, command, false),
+                    CallLine.of(call, spec),
+                    SavedResults::in));
     CommandRun.Settings settings =
         new CommandRun.Settings(
             agent,
@@ -232,11 +239,11 @@ public final class ExecCommand extends Subcommand<Integer> {
       throw CommandException.usage(
           "--stop-when-ended needs --deliver-to ID, which names the gather to watch");
     }
-    if (changed.isPresent() && gatherId.isEmpty()) {
+    if (!changed.isEmpty() && gatherId.isEmpty()) {
       throw CommandException.usage(
           "--changed needs --deliver-to ID, because only a gather stores a result");
     }
-    changed.ifPresent(any -> call.jobFor(OnChange.OPTION));
+    changed.forEach(any -> call.jobFor(OnChange.OPTION));
     if (stopWhenEnded || killAfter.isPresent()) {
       call.jobFor(stopWhenEnded ? "--stop-when-ended" : "--kill-after");
     }

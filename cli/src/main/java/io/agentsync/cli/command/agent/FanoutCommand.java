@@ -8,6 +8,7 @@ import io.agentsync.cli.invocation.Format;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.invocation.TypedArguments;
+import io.agentsync.cli.origin.CallLine;
 import io.agentsync.cli.origin.OnChange;
 import io.agentsync.cli.origin.Stage;
 import io.agentsync.cli.origin.StageOrigins;
@@ -24,8 +25,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Runs a command for each line or file, and prints the stored results in order. */
 @Command(
@@ -56,11 +59,11 @@ import picocli.CommandLine.Parameters;
 
         To continue after a failure, Ctrl-C or a crash, run the same command again. It needs no
         `resume`. Only new, changed and failed inputs run. An input is recognized by its final arguments
-        and by the contents of its files, as with --files or `cat {}.txt`. If another file on the
-        command line has changed, such as your script, the batch stops with exit code 2. Add --changed keep to reuse
-        the stored results, or --changed repeat to replace them. It does not notice a change to a
-        program on the PATH, to the environment of another run, or to a file that is named inside a
-        shell string or that the command finds by itself.
+        and by the contents of its files, as with --files or `cat {}.txt`. If another file that the
+        command mentions has changed, such as your script, the batch stops with exit code 2, and prints
+        the line with --changed keep or --changed repeat. It also stops at its end if you have saved
+        such a file meanwhile. The batch's own output does not count. It does not notice a change to a
+        file that the command finds by itself, or to the environment of another run.
 
         If two copies run at the same time, the second waits and shares the first one's outcome. Other
         subcommands show the batch as a gather with one worker for each input.
@@ -68,6 +71,8 @@ import picocli.CommandLine.Parameters;
 public final class FanoutCommand extends Subcommand<Integer> {
 
   private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(30);
+
+  @Spec CommandSpec spec = CommandSpec.create();
 
   @Parameters(index = "0", paramLabel = "ID", description = "Name of the batch within its job.")
   String id = "";
@@ -153,9 +158,11 @@ public final class FanoutCommand extends Subcommand<Integer> {
   @Option(
       names = OnChange.OPTION,
       paramLabel = OnChange.LABEL,
-      converter = OnChange.Converter.class,
-      description = OnChange.HELP)
-  Optional<OnChange> changed = Optional.empty();
+      completionCandidates = OnChange.Candidates.class,
+      description =
+          OnChange.HELP
+              + " `keep-all` is like `keep`, but also accepts the results of the previous command, as after a change of port.")
+  List<String> changed = List.of();
 
   public FanoutCommand(Invocation call) {
     super(call);
@@ -171,6 +178,7 @@ public final class FanoutCommand extends Subcommand<Integer> {
       throw CommandException.usage("-P must be 1 or more, but is " + atATime);
     }
     requireConsistentOptions();
+    OnChange onChange = OnChange.of(call, changed, command, true);
     InputLines.Rows rows = rows();
     List<FanoutInput> inputs = inputs(rows.texts());
     if (atLeast.filter(least -> least < 1 || least > inputs.size()).isPresent()) {
@@ -182,7 +190,8 @@ public final class FanoutCommand extends Subcommand<Integer> {
         new FanoutOutput(call, id, inputs, rows.firstBlank(), resultsDir, template().placeholder());
     FanoutRun.Settings settings =
         new FanoutRun.Settings(id, atATime, limit, atLeast, failFast, template(), notes(inputs));
-    StageOrigins origins = new StageOrigins(call, stage(inputs), changed);
+    StageOrigins origins =
+        new StageOrigins(call, stage(inputs), onChange, CallLine.of(call, spec), SavedResults::in);
     try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
       if (dryRun) {
         // The file is for the results, which a preview must not replace.
@@ -195,12 +204,23 @@ public final class FanoutCommand extends Subcommand<Integer> {
   }
 
   private Stage stage(List<FanoutInput> inputs) {
-    String mark = template().placeholder();
+    CommandTemplate template = template();
+    List<String> words = new ArrayList<>(command);
+    if (!fromFiles && !template.hasPlaceholder()) {
+      words.add(template.placeholder());
+    }
     return new Stage.Batch(
         id,
-        at -> inputs.get(at).words(),
-        word -> word >= command.size() || command.get(word).contains(mark),
-        word -> fromFiles && command.get(word).equals(mark));
+        words,
+        template.placeholder(),
+        inputs.stream()
+            .map(it ->
+                new Stage.Input(
+                    it.text(),
+                    it instanceof FanoutInput.InFile file
+                        ? Optional.of(file.file().digest())
+                        : Optional.empty()))
+            .toList());
   }
 
   private CommandTemplate template() {

@@ -7,6 +7,7 @@ import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.origin.StageOrigins;
+import io.agentsync.cli.origin.WorkNotes;
 import io.agentsync.cli.render.JobAdvice;
 import io.agentsync.cli.render.agent.BatchFailures;
 import io.agentsync.cli.render.agent.BatchProgress;
@@ -102,6 +103,11 @@ final class FanoutRun implements CommandBatch {
 
   private final Set<String> tried = ConcurrentHashMap.newKeySet();
   private final Map<String, UnusableOutput> unusable = new ConcurrentHashMap<>();
+
+  /** The commands that have started, and whose work neither a result nor a note has recorded. */
+  private final Map<String, StageOrigins.Watch> unfinished = new ConcurrentHashMap<>();
+
+  private volatile boolean takesNotes = true;
   private Set<String> failedBefore = Set.of();
   private Set<String> tooLong = Set.of();
   private volatile boolean printedAny;
@@ -142,6 +148,7 @@ final class FanoutRun implements CommandBatch {
         signal = runner.finish();
         tooLong = runner.tooLong();
         quiet = runner.quiet();
+        unfinished.keySet().forEach(this::noteUnfinished);
         call.console().progress().hide();
       }
     }
@@ -257,7 +264,11 @@ final class FanoutRun implements CommandBatch {
           rerun.hadAnotherCommand(call.jobFor("fanout"), plan.command())
               ? "The command has changed since the last run."
               : "A result is reused only for the same command line and input, so look for a date or a temporary path in them.";
-      call.messages().printNote("sync-diag: %s %s".formatted(unmatched, why));
+      String wayOut =
+          origins.adopts()
+              ? ""
+              : " To keep the results of another command, press Ctrl-C and add --changed keep-all.";
+      call.messages().printNote("sync-diag: %s %s%s".formatted(unmatched, why, wayOut));
     }
   }
 
@@ -270,6 +281,7 @@ final class FanoutRun implements CommandBatch {
     try {
       Optional<FileTime> modified = input.requireUnchanged();
       StageOrigins.Watch watch = origins.watch(at);
+      unfinished.put(worker, watch);
       Object result =
           runner.run(
               new BatchRunner.Command(
@@ -280,6 +292,7 @@ final class FanoutRun implements CommandBatch {
                   settings.command().sharesProgram()));
       Origin origin = watch.end();
       requireUnedited(input, modified);
+      unfinished.remove(worker);
       if (EmptyResults.isBlank(result)) {
         blank.add(at);
       }
@@ -290,9 +303,19 @@ final class FanoutRun implements CommandBatch {
       return new Courier.Made(result, origin);
     } catch (CommandFailure e) {
       e.unusable().ifPresent(why -> unusable.put(worker, why));
+      noteUnfinished(worker);
       throw e;
     } finally {
       progress.ended(at, success);
+    }
+  }
+
+  /** A command that has failed or was stopped may have written its files too. */
+  private void noteUnfinished(String worker) {
+    StageOrigins.Watch watch = unfinished.remove(worker);
+    if (watch != null && takesNotes) {
+      // Each attempt to reach a failing store would hold up the batch.
+      takesNotes = WorkNotes.record(synchronizer, id, worker, watch.end().work().orElseThrow());
     }
   }
 
@@ -333,7 +356,7 @@ final class FanoutRun implements CommandBatch {
 
   private ExitCode print(FanoutReport report) {
     boolean success = report.gather().success();
-    output.print(report, stored < inputs.size());
+    output.print(synchronizer, report, stored < inputs.size());
     report.gather().warnings().forEach(this::warn);
     EmptyResults empty = new EmptyResults(call, synchronizer, id);
     blank.removeIf(at -> !report.gather().status().succeeded().contains(named.get(at).worker()));

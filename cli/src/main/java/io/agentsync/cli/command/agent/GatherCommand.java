@@ -165,15 +165,17 @@ public final class GatherCommand extends Subcommand<ExitCode> {
         call.messages().printError(interruption());
         return ExitCode.INTERRUPTED;
       }
-      return GatherOutput.print(
-          call,
+      GatherReport report =
           GatherReport.of(
               synchronizer.location(),
               call.scope(),
               Optional.of(lead),
               gathered,
-              call.time().now().wall()),
-          directory);
+              call.time().now().wall());
+      Supplier<ExitCode> printing = () -> GatherOutput.print(call, report, directory);
+      return directory
+          .map(it -> SavedResults.noting(call, synchronizer, report, it.path(), printing))
+          .orElseGet(printing);
     }
   }
 

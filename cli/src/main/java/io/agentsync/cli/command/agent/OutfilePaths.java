@@ -54,7 +54,11 @@ final class OutfilePaths {
 
   /** Returns the template's directory, with all links followed. */
   Path directory() throws IOException {
-    return real(workingDirectory.resolve(base), 0);
+    return real(givenDirectory(), 0);
+  }
+
+  Path givenDirectory() {
+    return workingDirectory.resolve(base);
   }
 
   /** Returns the target of each input, as the file system is now. */

@@ -12,6 +12,7 @@ import io.agentsync.cli.invocation.TypedArguments;
 import io.agentsync.cli.render.agent.FanoutReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -65,6 +66,18 @@ final class OutfileTemplate implements BatchFiles {
           "cannot use --outfile %s: %s; name a directory that you can write to"
               .formatted(template, OutputFile.reason(e)));
     }
+  }
+
+  @Override
+  public Path path() {
+    return paths.givenDirectory();
+  }
+
+  /** Returns the paths that the index of a directory lists, relative to that directory. */
+  static List<String> listedIn(Path directory) throws IOException {
+    return readIndex(directory.resolve(OutfilePaths.INDEX)).keySet().stream()
+        .map(it -> URLDecoder.decode(it, StandardCharsets.UTF_8))
+        .toList();
   }
 
   @Override

@@ -46,7 +46,7 @@ final class ResultsDirectory {
   static final String HELP =
       "Write each result to DIR/WORKER.txt if it is text, and otherwise to DIR/WORKER.json. Another job's results are replaced, or else moved to DIR/.agent-sync-backups. A file that you have edited stays until its result changes, and is then moved too, like any other file that is in the way.";
 
-  private static final String INDEX = ".agent-sync-results";
+  static final String INDEX = ".agent-sync-results";
   private static final String BACKUPS = ".agent-sync-backups";
 
   /** An index without this line is from a version that has left its backups among the results. */
@@ -114,6 +114,17 @@ final class ResultsDirectory {
     } catch (IOException e) {
       throw unusable(e);
     }
+  }
+
+  Path path() {
+    return directory;
+  }
+
+  /** Returns the names that the index of a directory lists. */
+  static List<String> listedIn(Path directory) throws IOException {
+    return entries(ResultFiles.readIndex(directory.resolve(INDEX))).stream()
+        .map(Saved::file)
+        .toList();
   }
 
   boolean exists() {

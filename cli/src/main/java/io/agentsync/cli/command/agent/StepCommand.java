@@ -8,6 +8,7 @@ import io.agentsync.cli.invocation.DurationConverter;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
+import io.agentsync.cli.origin.CallLine;
 import io.agentsync.cli.origin.OnChange;
 import io.agentsync.cli.origin.Stage;
 import io.agentsync.cli.origin.StageOrigins;
@@ -37,11 +38,12 @@ import picocli.CommandLine.Spec;
         standard input. For the same input, `step` prints the stored result without running the
         command. For another input, it runs the command again.
 
-        A file that the command line names belongs to the result, unless the command writes it. If
-        this run of `resume` has changed such a file, the step runs again. After any other change,
-        it stops with exit code 2 until you add --changed keep or --changed repeat. It does not notice
-        a change to a program on the PATH, to the environment of another run, or to a file that is
-        named inside a shell string or that the command finds by itself.
+        A file that the command line mentions belongs to the result, also inside a word. So does
+        your own script on the PATH. If this run of `resume` or an earlier stage has changed such a
+        file, the step runs again. The step's own output, and a change by a later stage, do not
+        matter. After any other change, it stops with exit code 2, and prints the line with --changed
+        keep or --changed repeat. It does not notice a change to a file that the command finds by
+        itself, or to the environment of another run.
 
         The result is what the command prints, which must be UTF-8 text of at most 16 MiB (in
         ZooKeeper, less than 256 KiB), and may be empty. Nothing else goes to standard output.
@@ -88,9 +90,9 @@ public final class StepCommand extends Subcommand<Integer> {
   @Option(
       names = OnChange.OPTION,
       paramLabel = OnChange.LABEL,
-      converter = OnChange.Converter.class,
+      completionCandidates = OnChange.Candidates.class,
       description = OnChange.HELP)
-  Optional<OnChange> changed = Optional.empty();
+  List<String> changed = List.of();
 
   public StepCommand(Invocation call) {
     super(call);
@@ -101,6 +103,13 @@ public final class StepCommand extends Subcommand<Integer> {
     call.jobFor("step");
     Names.require("step ID", id);
     Duration limit = Timeouts.require(timeout.orElse(AgentSynchronizer.DEFAULT_TIMEOUT));
+    StageOrigins origins =
+        new StageOrigins(
+            call,
+            new Stage.Step(id, command),
+            OnChange.of(call, changed, command, false),
+            CallLine.of(call, spec),
+            SavedResults::in);
     try (StepInput input = new StepInput(call, command)) {
       if (stdin) {
         input.readStdin();
@@ -108,14 +117,14 @@ public final class StepCommand extends Subcommand<Integer> {
         UnreadInput.checkStep(call, id, command);
       }
       try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
-        return run(synchronizer, input, limit);
+        return run(synchronizer, input, limit, origins);
       }
     }
   }
 
-  private int run(AgentSynchronizer synchronizer, StepInput input, Duration limit)
+  private int run(
+      AgentSynchronizer synchronizer, StepInput input, Duration limit, StageOrigins origins)
       throws InterruptedException {
-    StageOrigins origins = new StageOrigins(call, new Stage.Step(id, command), changed);
     boolean shared = false;
     while (true) {
       StepAgents agents;

@@ -1,0 +1,223 @@
+package io.agentsync.cli.origin;
+
+import io.agentsync.cli.digest.FileTimes;
+import io.agentsync.cli.digest.WatchedFiles;
+import io.agentsync.cli.origin.WorkNotes.PathId;
+import io.agentsync.internal.command.ResultReview.Records;
+import io.agentsync.model.report.CommandWork;
+import io.agentsync.model.report.CommandWork.By;
+import io.agentsync.model.report.CommandWork.Write;
+import io.agentsync.model.report.StageHistory;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers who has changed a file, from the recorded work of a job's commands. The other stages are
+ * read only when a question needs them.
+ */
+final class JobWork {
+
+  /** Where a stage is, compared with the one that is being reviewed. */
+  enum Order {
+    EARLIER,
+    SAME,
+    LATER
+  }
+
+  /** The stage that has made a change, and when its command ended. */
+  record Author(Order order, long at) {}
+
+  /** One write by a worker. */
+  record Written(String worker, CommandWork work, Write write) {}
+
+  /** The work of one stage, by path. */
+  private final class Writes {
+    final Order order;
+    final List<By> works;
+    private final Map<String, List<Written>> byPath = new HashMap<>();
+
+    Writes(Order order, List<By> works) {
+      this.order = order;
+      this.works = works;
+      for (By each : works) {
+        for (Write write : each.work().writes()) {
+          for (String id : List.of(write.path(), write.relativePath())) {
+            byPath
+                .computeIfAbsent(id, any -> new ArrayList<>(1))
+                .add(new Written(each.worker(), each.work(), write));
+          }
+        }
+      }
+    }
+
+    /** A write may be listed twice. */
+    Stream<Written> to(Path path) {
+      if (byPath.isEmpty()) {
+        return Stream.empty();
+      }
+      PathId id = notes.idOf(path);
+      return Stream.of(id.absolute(), id.relative()).flatMap(this::with);
+    }
+
+    Stream<Written> with(String id) {
+      return byPath.getOrDefault(id, List.of()).stream();
+    }
+
+    Author author(CommandWork work) {
+      return new Author(order, work.to());
+    }
+  }
+
+  private final String stage;
+  private final Records records;
+  private final WorkNotes notes;
+  private final WatchedFiles files;
+  private final Map<Path, Optional<Author>> writers = new HashMap<>();
+  private final Map<Path, Optional<Author>> running = new HashMap<>();
+  private @Nullable Writes own;
+  private @Nullable Map<String, Long> ends;
+  private @Nullable List<StageHistory> histories;
+  private @Nullable List<Writes> all;
+
+  JobWork(String stage, Records records, WorkNotes notes, WatchedFiles files) {
+    this.stage = stage;
+    this.records = records;
+    this.notes = notes;
+    this.files = files;
+  }
+
+  /**
+   * Returns the writes of this stage's commands to a file. The stage may run in several
+   * directories, so a relative path counts only to find where the file was when a result was made.
+   */
+  Stream<Written> ownWrites(Path file, List<String> workers) {
+    if (own == null) {
+      own = new Writes(Order.SAME, records.works());
+    }
+    Writes writes = own;
+    if (writes.byPath.isEmpty()) {
+      return Stream.empty();
+    }
+    PathId id = notes.idOf(file);
+    String earlier =
+        writes.byPath.containsKey(id.absolute())
+            ? id.absolute()
+            : writes
+                .with(id.relative())
+                .filter(it -> workers.contains(it.worker()))
+                .map(it -> it.write().path())
+                .findAny()
+                .orElse(id.absolute());
+    return writes.with(earlier);
+  }
+
+  /** Returns when the command of a result ended; 0 if that was not recorded. */
+  long endOf(List<String> workers) {
+    if (ends == null) {
+      Map<String, Long> found = new HashMap<>();
+      records.works().forEach(it -> found.put(it.worker(), it.work().to()));
+      ends = found;
+    }
+    long end = 0;
+    for (String worker : workers) {
+      end = Math.max(end, ends.getOrDefault(worker, 0L));
+    }
+    return end;
+  }
+
+  /** Returns the stage that has last left a file as it is now, or has saved it as a result. */
+  Optional<Author> writerOf(Path file) {
+    return writers.computeIfAbsent(
+        file,
+        any ->
+            last(
+                stages()
+                    .flatMap(it ->
+                        Stream.concat(
+                                it.to(file).filter(w -> files.holds(file, w.write().left())),
+                                savesOf(it, file))
+                            .map(w -> it.author(w.work())))));
+  }
+
+  private Stream<Written> savesOf(Writes writes, Path file) {
+    return Stream.iterate(WorkNotes.real(file).getParent(), it -> it != null, Path::getParent)
+        .flatMap(writes::to)
+        .filter(it -> wasModifiedDuring(it.work(), file));
+  }
+
+  /** Returns the stage that has last saved results in a directory. */
+  Optional<Author> fillerOf(Path directory) {
+    PathId id = notes.idOf(directory);
+    return lastWriter(id.absolute()).or(() -> lastWriter(id.relative()));
+  }
+
+  private Optional<Author> lastWriter(String id) {
+    return last(stages().flatMap(it -> it.with(id).map(w -> it.author(w.work()))));
+  }
+
+  /** Returns the stage whose command was running when a file was last modified. */
+  Optional<Author> runningAtChangeOf(Path file) {
+    return running.computeIfAbsent(
+        file,
+        any ->
+            last(
+                stages()
+                    .flatMap(it ->
+                        it.works.stream()
+                            .filter(by -> wasModifiedDuring(by.work(), file))
+                            .map(by -> it.author(by.work())))));
+  }
+
+  private boolean wasModifiedDuring(CommandWork work, Path file) {
+    FileTimes times = files.timesOf(file);
+    // The end has been rounded down.
+    return times.wasModifiedBetween(
+        Instant.ofEpochMilli(work.from()), Instant.ofEpochMilli(work.to() + 1));
+  }
+
+  /** Returns whether a command of the job has failed after a time on the store's clock. */
+  boolean hasFailedSince(Instant time) {
+    return histories().stream()
+        .anyMatch(it -> it.lastFailure().filter(at -> !at.isBefore(time)).isPresent());
+  }
+
+  private static Optional<Author> last(Stream<Author> authors) {
+    return authors.max(Comparator.comparingLong(Author::at));
+  }
+
+  private List<StageHistory> histories() {
+    if (histories == null) {
+      histories = records.job().get();
+    }
+    return histories;
+  }
+
+  private Stream<Writes> stages() {
+    if (all == null) {
+      Instant first =
+          histories().stream()
+              .filter(it -> it.id().equals(stage))
+              .map(StageHistory::firstCall)
+              .findAny()
+              .orElse(Instant.MAX);
+      all =
+          histories().stream()
+              .map(it ->
+                  new Writes(
+                      it.id().equals(stage)
+                          ? Order.SAME
+                          : it.firstCall().isAfter(first) ? Order.LATER : Order.EARLIER,
+                      it.works()))
+              .toList();
+    }
+    return all.stream();
+  }
+}
