@@ -38,8 +38,8 @@ record PrivateErrors(Map<Scope, List<WaitStatus>> waits) {
     if (isMember(problem, agent) && !isAtGather(problem)) {
       return false;
     }
-    if (!job.isJob()) {
-      return problem.trouble().filter(this::mayHaveRunJob).isPresent();
+    if (problem.trouble().filter(this::mayHaveRunJob).isPresent()) {
+      return true;
     }
     Instant began = problem.trouble().map(AgentTrouble::since).orElse(Instant.MIN);
     return of(job).anyMatch(it -> isWorker(it, agent) || hasFailureSince(it, began));
@@ -78,12 +78,11 @@ record PrivateErrors(Map<Scope, List<WaitStatus>> waits) {
         && all().anyMatch(it -> hasFailureSince(it, Instant.MIN));
   }
 
-  /** Nothing but the times connects an agent outside a job to a stage that it has started. */
+  /** Nothing but the times connects an agent to a stage that it has started in another job. */
   private boolean mayHaveRunJob(AgentTrouble agent) {
     Instant end = agent.endedAt().orElse(Instant.MIN);
     return all()
-        .filter(it -> hasFailureSince(it, agent.since()))
-        .flatMap(it -> it.status().endedAt().stream())
+        .flatMap(it -> it.workers().failures().stream())
         .anyMatch(
             it -> it.isAfter(agent.since()) && !it.isAfter(end) && it.plus(TO_EXIT).isAfter(end));
   }
@@ -101,7 +100,7 @@ record PrivateErrors(Map<Scope, List<WaitStatus>> waits) {
 
   /** A failure that still counts may be replayed, or read by a later program. */
   private static boolean hasFailureSince(WaitStatus wait, Instant time) {
-    return wait.workers().lastFailure().filter(it -> !it.isBefore(time)).isPresent()
+    return wait.workers().failures().stream().anyMatch(it -> !it.isBefore(time))
         || wait.gather().stream()
             .flatMap(it -> it.failures().values().stream())
             .anyMatch(it -> it.kind() == WorkerFailure.Kind.FAILED);

@@ -236,6 +236,33 @@ class PrivateAlarmsTest {
   }
 
   @Test
+  void soHasTheProgramOfAnotherJob() throws IOException {
+    try (SyncJob outer = sync.job("outer")) {
+      assertThatThrownBy(() ->
+              outer.resume(me -> {
+                failBatch();
+                return refuse(TICKET);
+              }))
+          .isInstanceOf(IllegalStateException.class);
+    }
+
+    assertThat(output("stats --changes")).contains("outer").doesNotContain(PRIVATE);
+  }
+
+  @Test
+  void soHasAnAgentWhoseWorkerHasFailedWithoutALead() throws IOException {
+    assertThatThrownBy(() ->
+            sync.agent("outer")
+                .run(me -> {
+                  job.synchronizer().gathers().fail("g", "w", WorkerFailure.reported(TICKET));
+                  refuse(TICKET);
+                }))
+        .isInstanceOf(IllegalStateException.class);
+
+    assertThat(output("stats --changes")).contains("agent outer").doesNotContain(PRIVATE);
+  }
+
+  @Test
   void anyOtherAgentOutsideTheJobKeepsItsError() {
     failBatch();
     var _ =

@@ -32,8 +32,8 @@ final class Attempts {
   /** When the gather's first attempt began, even if that attempt has been trimmed. */
   final Moment began;
 
-  /** When a worker last delivered a failure, or was lost. */
-  Optional<Instant> lastFailure = Optional.empty();
+  /** When workers have delivered failures, or were lost. */
+  final List<Instant> failures = new ArrayList<>();
 
   /** When workers have failed because their stage had stopped (JOB-16). */
   final NavigableSet<Instant> stops = new TreeSet<>();
@@ -63,7 +63,7 @@ final class Attempts {
   }
 
   void noteFailure(StoredFailure failure, Instant at) {
-    lastFailure = Optional.of(at);
+    failures.add(at);
     if (failure.stop()) {
       stops.add(at);
     }

@@ -610,7 +610,7 @@ public final class Gather extends Generation {
   void lose(Lose record) {
     if (isAwaited(record.agent()) && startOf(record.agent()).equals(record.start())) {
       fail(record.agent(), WorkerFailure.of(LOST, record.reason()));
-      attempts.lastFailure = Optional.of(record.at().wall());
+      attempts.failures.add(record.at().wall());
       counted(record.op(), record.at(), Optional.empty());
     }
   }

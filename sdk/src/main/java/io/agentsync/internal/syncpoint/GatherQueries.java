@@ -185,10 +185,12 @@ public final class GatherQueries {
       names.addAll(gather.lastLed().orElse(gather).spec().required());
       earlierAndThis().forEach(it -> names.addAll(it.workersSeen.keySet()));
     }
-    Stream<Instant> timeouts =
+    Stream<Instant> ends =
         earlierAndThis()
-            .flatMap(it -> it.end().stream())
-            .filter(it -> it.outcome() == SyncOutcome.TIMED_OUT)
+            .flatMap(attempt ->
+                attempt.end().stream()
+                    .filter(
+                        it -> it.outcome() == SyncOutcome.TIMED_OUT || attempt.hasFailedWorker()))
             .map(it -> it.at().wall());
     return new GatherWorkers(
         names,
@@ -197,7 +199,7 @@ public final class GatherQueries {
             .filter(it -> it.getValue().stop())
             .min(Comparator.comparing(it -> !gather.origins().held.containsKey(it.getKey())))
             .flatMap(it -> it.getValue().ownWords()),
-        Stream.concat(attempts.lastFailure.stream(), timeouts).max(Comparator.naturalOrder()));
+        Stream.concat(attempts.failures.stream(), ends).toList());
   }
 
   /** Returns whether the stage has stopped in this attempt, and nothing else has gone wrong. */
