@@ -30,6 +30,7 @@ final class PlainLineReader extends FieldReader {
   private static final int MOST_DIGITS = 18;
   private static final byte[] TRUE = "true".getBytes(ISO_8859_1);
   private static final byte[] FALSE = "false".getBytes(ISO_8859_1);
+  private static final byte[] NAMESPACE = ",\"timens\"".getBytes(ISO_8859_1);
 
   private final byte[] line;
   private int at;
@@ -107,9 +108,11 @@ final class PlainLineReader extends FieldReader {
 
   @Override
   Optional<Domain> domain() throws DamagedRecordException {
+    int from = at;
     Optional<Domain> domain = repeated(RepeatedText.domain);
-    if (domain == null) {
-      int from = at;
+    // The last domain may be only the beginning of this one.
+    if (domain == null || RepeatedText.isIn(line, at, NAMESPACE)) {
+      at = from;
       domain = super.domain();
       RepeatedText.domain = new RepeatedText<>(Arrays.copyOfRange(line, from, at), domain);
     }

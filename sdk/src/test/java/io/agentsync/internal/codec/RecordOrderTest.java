@@ -3,11 +3,16 @@ package io.agentsync.internal.codec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.model.Domain;
+import io.agentsync.model.Moment;
 import io.agentsync.testing.TestSize;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -60,6 +65,17 @@ class RecordOrderTest {
     PlainLineReader in = new PlainLineReader(line);
     if (PlainLineReader.read(line) != null) {
       SyncRecordCodec.read(in);
+      assertThat(in.isAtEnd()).isTrue();
+    }
+  }
+
+  @Test
+  void aDomainThatBeginsLikeTheLastOneIsReadInOnePassToo() throws Exception {
+    for (Optional<String> namespace : List.of(Optional.<String>empty(), Optional.of("402"))) {
+      Moment at = new Moment(Instant.EPOCH, Optional.of(new Domain("other", namespace)), 1);
+      PlainLineReader in = new PlainLineReader(SyncRecordCodec.encode(new Start("o", "w", at)));
+
+      assertThat(SyncRecordCodec.read(in)).isEqualTo(new Start("o", "w", at));
       assertThat(in.isAtEnd()).isTrue();
     }
   }
