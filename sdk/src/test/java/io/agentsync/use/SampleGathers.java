@@ -4,8 +4,10 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathering;
 import io.agentsync.Gathers;
 import io.agentsync.model.AgentActivity;
+import io.agentsync.model.Delivery;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Gathered;
+import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncStatus;
@@ -132,10 +134,19 @@ final class SampleGathers {
     facts.add("next generation: " + sync.meet("barrier", "a", Set.of("a")).generation());
     facts.add("lead of removed: " + outcome(lead(job, "removed").expect(1).awaitOutcome()));
     for (String id : List.of("restart-in-time", "restart-too-late", "restart-open")) {
-      facts.add("delivery to " + id + ": " + job.gathers().deliver(id, "a", "today").status());
+      facts.add("delivery to " + id + ": " + deliverToday(job, id));
       facts.add("lead of " + id + ": " + outcome(lead(job, id).from("a", "b").awaitOutcome()));
     }
     return facts;
+  }
+
+  /** Another result for a worker that has one is refused. */
+  private static Delivery.Status deliverToday(AgentSynchronizer job, String id) {
+    try {
+      return job.gathers().deliver(id, "a", "today").status();
+    } catch (InvalidRequestException refused) {
+      return Delivery.Status.ALREADY_DELIVERED;
+    }
   }
 
   private static void describe(GatherStatus gather, List<String> facts) {

@@ -8,6 +8,7 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathering;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Gathered;
+import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.ManualTime;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.WorkerFailure;
@@ -70,7 +71,7 @@ class StreamedResultsTest {
 
     deliver("stranger", 0);
     deliver("a", 1);
-    deliver("a", 9);
+    assertThatThrownBy(() -> deliver("a", 9)).isInstanceOf(InvalidRequestException.class);
     deliver("b", "not a number");
     sync.gathers().fail("g", "c", WorkerFailure.reported("no quota"));
     outcome.get();
