@@ -105,7 +105,7 @@ final class ResumeCommand extends Subcommand<Integer> {
     OnChange onChange = OnChange.of(call, changed, command, false);
     for (Path exempt : onChange.exempt()) {
       // The job may still create it, and only its stages know what they mention.
-      if (Files.notExists(exempt)) {
+      if (!call.quiet() && Files.notExists(exempt)) {
         call.messages()
             .printError(
                 "warning: --changed keep=FILE names %s, which does not exist".formatted(exempt));

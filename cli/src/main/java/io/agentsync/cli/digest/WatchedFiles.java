@@ -51,7 +51,10 @@ public final class WatchedFiles {
     static final State ABSENT = new State(FileTimes.NONE, "", "");
 
     static State unread(Path file, FileTimes times) {
-      return new State(times, stampOf(times), edgesOf(file, times.size()));
+      // Opening a named pipe would block.
+      return times.isRegularFile()
+          ? new State(times, stampOf(times), edgesOf(file, times.size()))
+          : ABSENT;
     }
 
     static State read(Path file, FileTimes times, String digest) {

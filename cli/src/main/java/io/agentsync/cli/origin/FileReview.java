@@ -6,6 +6,7 @@ import io.agentsync.cli.digest.WatchedFiles;
 import io.agentsync.cli.origin.JobWork.Author;
 import io.agentsync.cli.origin.JobWork.Order;
 import io.agentsync.cli.origin.Mention.AtPath;
+import io.agentsync.cli.origin.Mention.Form;
 import io.agentsync.internal.command.ResultReview.Stored;
 import io.agentsync.model.report.Origin.Effect;
 import io.agentsync.model.report.Origin.NamedFile;
@@ -15,6 +16,8 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -141,13 +144,27 @@ final class FileReview {
     if (List.of(Versions.DIRECTORY, use.then().found(), use.then().left()).contains(present)) {
       return Verdict.REUSE;
     }
-    Order filler = job.fillerOf(at.path()).map(it -> orderOf(it, use)).orElse(Order.SAME);
-    // A command that has found no results there may only have prepared the directory.
-    if (filler == Order.SAME
-        || (filler == Order.LATER && use.then().found().equals(Versions.DIRECTORY))) {
+    if (!hasOtherResults(use, job.fillersOf(at.path()))) {
       return Verdict.REUSE;
     }
     return isStep || at.ofInput() ? Verdict.RUN_AGAIN : Verdict.ASK;
+  }
+
+  /** Returns whether a directory has changed by more than the results of this and later stages. */
+  private boolean hasOtherResults(Use use, List<Author> fillers) {
+    long end = job.endOf(use.result().workers());
+    List<Author> earlier = fillers.stream().filter(it -> it.order() == Order.EARLIER).toList();
+    if (earlier.isEmpty()) {
+      return false;
+    }
+    Author last = Collections.max(fillers, Comparator.comparingLong(Author::at));
+    return switch (last.order()) {
+          case EARLIER -> true;
+          case SAME -> false;
+          // Without resume, nothing tells a later batch from an earlier one that has a new ID.
+          case LATER -> isStep && last.work().run() == 0;
+        }
+        || earlier.stream().anyMatch(it -> it.at() > end);
   }
 
   private Verdict onFile(Use use, AtPath at) {
@@ -171,11 +188,11 @@ final class FileReview {
 
   private Verdict byAuthor(Use use, AtPath at, boolean unproven) {
     Order order = authorOf(use, at).orElse(null);
-    if (at.inText() && (order == Order.SAME || order == Order.LATER)) {
-      return Verdict.REUSE;
-    }
     if (unproven && order == Order.SAME) {
       return wasReplaced(use, at) ? Verdict.RUN_AGAIN : Verdict.REUSE;
+    }
+    if (at.inText() && (order == Order.SAME || order == Order.LATER)) {
+      return Verdict.REUSE;
     }
     boolean fromUpstream = order == Order.EARLIER || isOfThisRun(at.path());
     if (at.ofInput() || (isStep && fromUpstream)) {
@@ -228,10 +245,10 @@ final class FileReview {
 
   /**
    * Returns whether another command of a step has overwritten what a result has left. The tasks of
-   * a coding agent build on each other, so a file that they name in their text is never replaced.
+   * a coding agent build on each other, so a file that their prompts name is never replaced.
    */
   private boolean wasReplaced(Use use, AtPath at) {
-    if (!isStep || at.inText()) {
+    if (!isStep || at.form() == Form.PROSE) {
       return false;
     }
     List<String> workers = use.result().workers();
@@ -251,16 +268,7 @@ final class FileReview {
     return job.writerOf(at.path())
         .or(() -> at.inText() ? job.runningAtChangeOf(at.path()) : Optional.empty())
         .filter(it -> it.order() != Order.LATER || it.at() >= end)
-        .map(it -> orderOf(it, use));
-  }
-
-  /** A stage that has been added to the script is earlier if this run has reached it first. */
-  private Order orderOf(Author author, Use use) {
-    long began = now.run.map(it -> it.began().toEpochMilli()).orElse(Long.MAX_VALUE);
-    boolean reached = use.result().call().isPresent() || job.endOf(use.result().workers()) >= began;
-    return author.order() == Order.LATER && author.at() >= began && !reached
-        ? Order.EARLIER
-        : author.order();
+        .map(Author::order);
   }
 
   private boolean isOfThisRun(Path file) {

@@ -32,8 +32,13 @@ final class JobWork {
     LATER
   }
 
-  /** The stage that has made a change, and when its command ended. */
-  record Author(Order order, long at) {}
+  /** The stage that has made a change, and the work with which it has done so. */
+  record Author(Order order, CommandWork work) {
+
+    long at() {
+      return work.to();
+    }
+  }
 
   /** One write by a worker. */
   record Written(String worker, CommandWork work, Write write) {}
@@ -72,7 +77,7 @@ final class JobWork {
     }
 
     Author author(CommandWork work) {
-      return new Author(order, work.to());
+      return new Author(order == Order.LATER && isInFront(work) ? Order.EARLIER : order, work);
     }
   }
 
@@ -153,14 +158,15 @@ final class JobWork {
         .filter(it -> wasModifiedDuring(it.work(), file));
   }
 
-  /** Returns the stage that has last saved results in a directory. */
-  Optional<Author> fillerOf(Path directory) {
+  /** Returns the stages that have saved results in a directory, once for each time. */
+  List<Author> fillersOf(Path directory) {
     PathId id = notes.idOf(directory);
-    return lastWriter(id.absolute()).or(() -> lastWriter(id.relative()));
+    List<Author> here = writersOf(id.absolute());
+    return here.isEmpty() ? writersOf(id.relative()) : here;
   }
 
-  private Optional<Author> lastWriter(String id) {
-    return last(stages().flatMap(it -> it.with(id).map(w -> it.author(w.work()))));
+  private List<Author> writersOf(String id) {
+    return stages().flatMap(it -> it.with(id).map(w -> it.author(w.work()))).toList();
   }
 
   /** Returns the stage whose command was running when a file was last modified. */
@@ -189,6 +195,21 @@ final class JobWork {
         .anyMatch(it -> it.lastFailure().filter(at -> !at.isBefore(time)).isPresent());
   }
 
+  /**
+   * A stage that has been added to the script has a late first call. It shows that it comes first
+   * by working in a run that has not reached this stage.
+   */
+  private boolean isInFront(CommandWork work) {
+    Optional<Long> called = ownHistory().flatMap(StageHistory::lastCallingRun);
+    return work.run() > called.orElse(0L)
+        && (called.isPresent() || work.run() == notes.run)
+        && records.works().reversed().stream().noneMatch(it -> it.work().run() >= work.run());
+  }
+
+  private Optional<StageHistory> ownHistory() {
+    return histories().stream().filter(it -> it.id().equals(stage)).findAny();
+  }
+
   private static Optional<Author> last(Stream<Author> authors) {
     return authors.max(Comparator.comparingLong(Author::at));
   }
@@ -202,12 +223,7 @@ final class JobWork {
 
   private Stream<Writes> stages() {
     if (all == null) {
-      Instant first =
-          histories().stream()
-              .filter(it -> it.id().equals(stage))
-              .map(StageHistory::firstCall)
-              .findAny()
-              .orElse(Instant.MAX);
+      Instant first = ownHistory().map(StageHistory::firstCall).orElse(Instant.MAX);
       all =
           histories().stream()
               .map(it ->

@@ -15,10 +15,22 @@ sealed interface Mention {
    * A path, at which there may be a file, a directory, a named pipe or nothing.
    *
    * @param ofInput whether the name is made from the input of a batch
-   * @param inText whether the name is only a piece of its word
    */
-  record AtPath(String key, String name, Path path, boolean ofInput, boolean inText)
-      implements Mention {}
+  record AtPath(String key, String name, Path path, boolean ofInput, Form form) implements Mention {
+
+    boolean inText() {
+      return form != Form.WORD;
+    }
+  }
+
+  /** How a command line has a name. */
+  enum Form {
+    WORD,
+    /** As a piece of a word without spaces, or of a shell string. */
+    PIECE,
+    /** As a piece of any other text, such as a prompt. */
+    PROSE
+  }
 
   /** An exported function of bash. */
   record Function(String key, String name, String digest) implements Mention {}

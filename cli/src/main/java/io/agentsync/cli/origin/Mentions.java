@@ -3,6 +3,7 @@ package io.agentsync.cli.origin;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.TypedArguments;
 import io.agentsync.cli.origin.Mention.AtPath;
+import io.agentsync.cli.origin.Mention.Form;
 import io.agentsync.internal.machine.InheritedDescriptors;
 import io.agentsync.internal.machine.PathSyntax;
 import java.io.IOException;
@@ -33,7 +34,12 @@ final class Mentions {
   private static final Pattern SHELL_OPTION = Pattern.compile("-[a-z]*c");
 
   /** A word or a piece that may be a path, once an input has been put into it. */
-  private record Name(String key, String text, boolean inText) {}
+  private record Name(String key, String text, Form form) {
+
+    boolean inText() {
+      return form != Form.WORD;
+    }
+  }
 
   private final Invocation call;
   private final Stage stage;
@@ -57,19 +63,21 @@ final class Mentions {
       String word = words.get(at);
       boolean searched = at == program && !word.contains("/") && !word.contains(INPUT);
       if (!searched) {
-        names.add(new Name(String.valueOf(at), word, false));
+        names.add(new Name(String.valueOf(at), word, Form.WORD));
       }
       List<String> all = !searched && isFile(nameIn(word)) ? List.of() : WordPieces.of(word);
-      // A prompt may happen to contain the name of a script.
-      boolean mayRun =
-          all.size() == 1 || (at > 0 && SHELL_OPTION.matcher(words.get(at - 1)).matches());
+      boolean isProse =
+          all.size() > 1
+              && word.chars().anyMatch(Character::isWhitespace)
+              && !(at > 0 && SHELL_OPTION.matcher(words.get(at - 1)).matches());
       for (int i = 0; i < all.size(); i++) {
         String piece = all.get(i);
         if (!searched && (WordPieces.isPath(piece) || piece.contains(INPUT))) {
-          pieces.add(new Name(at + "." + i, piece, true));
+          pieces.add(new Name(at + "." + i, piece, isProse ? Form.PROSE : Form.PIECE));
         }
         if (!piece.contains("/") && !piece.contains(INPUT)) {
-          addCode(at, i, piece, mayRun, programs);
+          // A prompt may happen to contain the name of a script.
+          addCode(at, i, piece, !isProse, programs);
         }
       }
     }
@@ -89,7 +97,7 @@ final class Mentions {
         .ifPresent(it -> shared.add(new Mention.Function(word + "f" + piece, name, it)));
     if (mayRun && seen.add(name)) {
       code.script(name)
-          .ifPresent(it -> shared.add(new AtPath(word + "p" + piece, name, it, false, false)));
+          .ifPresent(it -> shared.add(new AtPath(word + "p" + piece, name, it, false, Form.WORD)));
     }
   }
 
@@ -158,7 +166,7 @@ final class Mentions {
                 name.key(), given, InheritedDescriptors.isReadablePipe(descriptor.group(1))));
       }
     } else if (!given.isEmpty() && !code.isInstalled(path)) {
-      to.add(new AtPath(name.key(), given, path, ofInput, name.inText()));
+      to.add(new AtPath(name.key(), given, path, ofInput, name.form()));
     }
   }
 

@@ -239,7 +239,7 @@ public final class StageOrigins implements ResultReview {
           files,
           previous.map(it -> it.identify(input)),
           false,
-          Optional.of(new CommandWork(from, to, writes)));
+          Optional.of(new CommandWork(notes.run, from, to, writes)));
     };
   }
 }

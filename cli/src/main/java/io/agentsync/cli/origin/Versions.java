@@ -30,6 +30,9 @@ final class Versions {
   /** Begins the version of a directory, and is the whole version if that has no results. */
   static final String DIRECTORY = "/";
 
+  /** Reading a file after its command takes from the command's timeout. */
+  private static final long QUICK_TO_READ = 64 << 20;
+
   private static final int TYPE_BITS = 0170000;
   private static final int FIFO = 0010000;
 
@@ -71,7 +74,9 @@ final class Versions {
 
   /** Any later change of such a file stops the stage, so a mere {@code touch} must not count. */
   private NamedFile withDigest(Path file, NamedFile seen) {
-    if (seen.effect() != Effect.REWRITTEN || FileReview.isSqlite(file)) {
+    if (seen.effect() != Effect.REWRITTEN
+        || file.toFile().length() > QUICK_TO_READ
+        || FileReview.isSqlite(file)) {
       return seen;
     }
     files.readAll(List.of(file));

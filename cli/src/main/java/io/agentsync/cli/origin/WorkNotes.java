@@ -27,10 +27,14 @@ public final class WorkNotes {
 
   private static final int DIGITS = 10;
 
+  /** The run of {@code resume} that this process belongs to, or 0. */
+  final long run;
+
   private final Path directory;
   private final Map<Path, PathId> ids = new ConcurrentHashMap<>();
 
   public WorkNotes(Invocation call) {
+    this.run = ResumeRun.of(call).map(ResumeRun::id).orElse(0L);
     this.directory = real(call.directory());
   }
 
@@ -63,6 +67,7 @@ public final class WorkNotes {
   /** Returns the work of having saved results in a directory, from a time until now. */
   public CommandWork ofSaving(Path results, long from) {
     return new CommandWork(
+        run,
         from,
         System.currentTimeMillis(),
         List.of(write(results, Effect.REWRITTEN, Versions.DIRECTORY)));

@@ -45,6 +45,10 @@ record GeneratedJob(List<Line> lines) {
       return !prefix.isEmpty();
     }
 
+    boolean isInPrompt() {
+      return prefix.contains(" ");
+    }
+
     boolean isPerInput() {
       return name.contains(INPUT);
     }

@@ -271,7 +271,7 @@ final class JobModel {
     boolean own = known && order == 0;
     boolean upstream = order < 0 || (run != NO_RUN && now.run() == run);
     if (created || (allWritten && (!unproven || own || (upstream && !isStep)))) {
-      return isStep && !argument.isInWord() && wasReplaced(result, file, ofStage)
+      return isStep && !argument.isInPrompt() && wasReplaced(result, file, ofStage)
           ? Rule.REPLACED_OUTPUT
           : Rule.OWN_OUTPUT;
     }

@@ -2,6 +2,7 @@ package io.agentsync.cli.origin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.cli.origin.Project.Call;
 import io.agentsync.cli.origin.Project.Kind;
 import io.agentsync.cli.testing.Checkout;
 import java.io.IOException;
@@ -155,7 +156,7 @@ class MentionsTest {
     List<String> command = List.of("echo", "diff");
     project.beginRun();
 
-    assertThat(project.stage(kind, command).cost()).isEqualTo("0");
+    assertThat(project.stage(kind, command, "--changed=keep=diff").cost()).isEqualTo("0");
     assertThat(project.stage(kind, command, "--changed=keep").cost()).isEqualTo("0");
     assertThat(project.stage(kind, command).err()).contains("reads the pipe diff");
   }
@@ -190,6 +191,19 @@ class MentionsTest {
   }
 
   @Test
+  void stagesMayShareTheDirectoryThatTheyName() {
+    for (int run = 0; run < 2; run++) {
+      project.beginRun();
+      project.run(project.tool(), ABC, List.of("fanout", "draft", "--outfile=out/{}.1", "echo"));
+      Call step = project.step("sum", project.shell(":", "sum", "out"));
+      Call batch = project.fanout(ABC, project.shell("echo", "{}", "out"), "--outfile=out/{}.2");
+
+      assertThat(List.of(step.cost(), batch.cost()))
+          .isEqualTo(run == 0 ? List.of("0 sum", "0 a b c") : List.of("0", "0"));
+    }
+  }
+
+  @Test
   void theBatchMayHaveANewId() {
     for (String model : List.of("small", "large")) {
       project.run(
@@ -211,8 +225,8 @@ class MentionsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"--job=j", "--job=other"})
-  void theResultsOfALaterBatchOrOfAnotherJobDoNotCount(String job) throws IOException {
-    Files.createDirectory(directory.resolve("parts"));
+  void theResultsOfALaterBatchOrOfAnotherJobDoNotCount(String job) {
+    project.fanout(ABC, List.of("echo", "old"), "--results-dir=parts", "--job=yesterday");
     project.step("prepare", project.shell(":", "prepare", "parts"));
     project.fanout(ABC, List.of("echo"), "--results-dir=parts", job);
 

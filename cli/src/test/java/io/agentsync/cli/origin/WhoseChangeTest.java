@@ -220,15 +220,46 @@ class WhoseChangeTest {
     assertThat(project.step("plan", plan).cost()).isEqualTo("0");
   }
 
-  @Test
-  void aStageThatIsAddedInFrontIsAnEarlierOne() throws InterruptedException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aStageThatIsAddedInFrontIsAnEarlierOne(boolean interrupted) throws InterruptedException {
     project.edit("file.md", "old");
+    project.beginRun();
     project.fanout(ABC, reading("{}"));
-    Thread.sleep(5);
     project.beginRun();
     project.step("fetch", writing("new"));
+    if (interrupted) {
+      project.beginRun();
+    }
 
     assertThat(project.fanout(ABC, reading("{}")).cost()).isEqualTo("2");
+    project.beginRun();
+    assertThat(project.fanout(ABC, reading("{}"), "--changed=repeat").cost()).isEqualTo("0 a b c");
+  }
+
+  @Test
+  void aStageThatIsAddedAtTheEndIsALaterOne() throws InterruptedException {
+    project.edit("file.md", "rough");
+    for (int run = 0; run < 4; run++) {
+      Thread.sleep(30);
+      project.beginRun();
+
+      assertThat(project.step("review", reading("review")).calls()).hasSize(run == 0 ? 1 : 0);
+      if (run > 0) {
+        project.step("revise", writing("polished"));
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-v, out=file.md", "-c, gen -o file.md"})
+  void anOutputIsReplacedEvenIfItIsNamedInsideAWord(String option, String word) {
+    String code = "echo $1 >" + project.write("file.md", "last night");
+    project.step("page", project.shell(code, "de", option, word));
+    project.step("page", project.shell(code, "fr", option, word));
+
+    assertThat(project.step("page", project.shell(code, "de", option, word)).cost())
+        .isEqualTo("0 de");
   }
 
   @Test

@@ -100,7 +100,7 @@ final class OriginCodec {
           new Write(
               it.key().substring(0, half), it.key().substring(half), it.effect(), it.version()));
     }
-    return new CommandWork(made.number("from"), made.number("to"), writes);
+    return new CommandWork(made.countOrZero("run"), made.number("from"), made.number("to"), writes);
   }
 
   private static List<Item> items(FieldReader in, String name) throws DamagedRecordException {
@@ -160,6 +160,9 @@ final class OriginCodec {
     List<Item> writes = new ArrayList<>();
     for (Write it : work.writes()) {
       writes.add(new Item(it.path() + it.relativePath(), sign(it.effect()), it.left()));
+    }
+    if (work.run() > 0) {
+      out.put("run", work.run());
     }
     put(out.put("from", work.from()).put("to", work.to()), "wrote", writes);
   }

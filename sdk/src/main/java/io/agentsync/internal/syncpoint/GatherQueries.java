@@ -266,7 +266,11 @@ public final class GatherQueries {
     Optional<Instant> lastFailure =
         gather.attempts().reversed().stream().flatMap(it -> failureIn(it).stream()).findFirst();
     return new StageHistory(
-        id, attempts.began.wall(), List.copyOf(gather.origins().works()), lastFailure);
+        id,
+        attempts.began.wall(),
+        List.copyOf(gather.origins().works()),
+        gather.origins().lastCallingRun(),
+        lastFailure);
   }
 
   /** The workers of a stop fail without having started. */

@@ -75,8 +75,9 @@ public final class OriginOperations {
             (writes.isEmpty()
                     ? Stream.of(writes)
                     : writes.stream().gather(Gatherers.windowFixed(FILES_AT_ONCE)))
-                .forEach(
-                    some -> parts.add(Origin.of(new CommandWork(work.from(), work.to(), some)))));
+                .forEach(some ->
+                    parts.add(
+                        Origin.of(new CommandWork(work.run(), work.from(), work.to(), some)))));
     return parts;
   }
 

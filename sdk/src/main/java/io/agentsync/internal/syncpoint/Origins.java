@@ -154,6 +154,13 @@ public final class Origins {
     return Optional.empty();
   }
 
+  /**
+   * Returns the newest run that has finished or replayed the stage, unless a trim has come since.
+   */
+  public Optional<Long> lastCallingRun() {
+    return calls.stream().findFirst().map(it -> it.call().run());
+  }
+
   /** Returns whether the journal has a call from before a time that a later run has outdated. */
   public boolean hasOutdatedCall(Instant before) {
     return firstOutdatedCall.filter(before::isAfter).isPresent();

@@ -6,8 +6,10 @@ import java.util.List;
 /**
  * When a command was running, and which of its files have changed meanwhile (JOB-16). The command
  * may have failed. Times are in milliseconds since 1970, on the clock that stamps the files.
+ *
+ * @param run the run of {@code resume}, as in a {@link StageCall}; 0 if there was none
  */
-public record CommandWork(long from, long to, List<Write> writes) {
+public record CommandWork(long run, long from, long to, List<Write> writes) {
 
   /**
    * A change of a file.

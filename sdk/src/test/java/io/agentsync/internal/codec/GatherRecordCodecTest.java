@@ -19,6 +19,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.internal.syncpoint.InputChanges;
+import io.agentsync.internal.syncpoint.OriginRecord.MadeFrom;
 import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.internal.syncpoint.ResultReference;
@@ -29,6 +30,10 @@ import io.agentsync.model.Domain;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Moment;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.CommandWork;
+import io.agentsync.model.report.Origin;
+import io.agentsync.model.report.Origin.Effect;
+import io.agentsync.model.report.Origin.NamedFile;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,10 +62,27 @@ class GatherRecordCodecTest {
   private static final ResultReference REFERENCE =
       new ResultReference("k3v9", 300_000, 0xFFFF_FFFFL, -7, true, "a \"b\"", List.of());
 
+  private static final Origin ORIGIN =
+      new Origin(
+          new Origin.Place(Optional.of("/home"), Optional.of("/srv"), Optional.of("")),
+          Map.of(
+              "1", NamedFile.read("ab"),
+              "2", new NamedFile("", "~cd", Effect.CREATED),
+              "3.0", new NamedFile("ab", "cd", Effect.APPENDED),
+              "3p1", new NamedFile("ab", "cd", Effect.REWRITTEN),
+              "4", NamedFile.read("|")),
+          Optional.of("0123"),
+          true,
+          Optional.of(
+              new CommandWork(
+                  9, 1, 2, List.of(new CommandWork.Write("aa", "bb", Effect.CREATED, "cd")))));
+
   static Stream<GatherRecord> records() {
     Object payload = Map.of("topics", List.of("a \"b\"\n", true));
     return Stream.of(
         new Start("o", "w", AT),
+        new MadeFrom("o", "w", ORIGIN, AT),
+        new MadeFrom("o", "w", Origin.of(new CommandWork(0, 1, 2, List.of())), AT),
         new Deliver("o", "w", SyncRecordCodec.payload("w", payload), 29, Optional.empty(), AT),
         new Deliver("o", "w", Optional.empty(), 0, Optional.empty(), AT),
         failed(WorkerFailure.reported("no \"data\"")),
