@@ -182,8 +182,9 @@ class ExecDeliveryTest {
   }
 
   @Test
-  void g07_workThatAlreadyCountsIsNotRepeated() {
-    exec("--run r ", "true");
+  void g07_workThatAlreadyCountsIsNotRepeated() throws IOException {
+    exec("--run r ", "touch ran");
+    Files.delete(directory.resolve("ran"));
     run("gather job --agent lead --from w --run r");
 
     assertThat(exec("--run r ", "touch ran").code()).isZero();
