@@ -17,12 +17,15 @@ record DriverVersion(int major, int minor, int patch) {
   /** The newest version comes first, so that one upgrade is enough for all settings. */
   private static final List<Requirement> REQUIREMENTS =
       List.of(
+          // Older versions accept another TLS service in place of the server (GHSA-fpmr-jv7c-hwff).
+          new Requirement("sslnegotiation", "direct", new DriverVersion(42, 7, 15)),
+          // A forged packet could switch the encryption off (CVE-2026-134846).
+          new Requirement("gssencmode", "require", new DriverVersion(42, 7, 15)),
           // The setting came with 42.7.4, but a server could evade it by asking for a plain
           // password (CVE-2025-49146) or with certain certificates (CVE-2026-54291).
           new Requirement("channel_binding", "require", new DriverVersion(42, 7, 12)),
           new Requirement("require_auth", ".*", new DriverVersion(42, 7, 11)),
-          new Requirement("gssUseDefaultCreds", "true", new DriverVersion(42, 7, 5)),
-          new Requirement("sslnegotiation", "direct", new DriverVersion(42, 7, 4)));
+          new Requirement("gssUseDefaultCreds", "true", new DriverVersion(42, 7, 5)));
 
   private static final Comparator<DriverVersion> ORDER =
       Comparator.comparingInt(DriverVersion::major)

@@ -58,7 +58,8 @@ class OldDriverTest {
     "requireAuth=scram-sha-256&channelBinding=require,, channelBinding, 42.7.12",
     "service=bound,, channel_binding in its service, 42.7.12",
     "sslmode=require, PGREQUIREAUTH=!password, PGREQUIREAUTH, 42.7.11",
-    "sslmode=require&sslNegotiation=direct,, sslNegotiation, 42.7.4"
+    "sslmode=require&sslNegotiation=direct,, sslNegotiation, 42.7.15",
+    "sslmode=prefer, PGGSSENCMODE=require, PGGSSENCMODE, 42.7.15"
   })
   void aSettingThatTheDriverIgnoresIsRefused(
       String settings, String variable, String source, String needed) throws Exception {
@@ -68,7 +69,7 @@ class OldDriverTest {
 
   @ParameterizedTest
   @CsvSource({
-    "channelBinding=prefer&sslNegotiation=postgres&gssUseDefaultCreds=false,",
+    "channelBinding=prefer&sslNegotiation=postgres&gssUseDefaultCreds=false&gssencmode=prefer,",
     "sslmode=verify-full&sslrootcert=DIR/data/server.crt&ssl_min_protocol_version=TLSv1.3,",
     "channel_binding=disable, PGCHANNELBINDING=require"
   })
@@ -79,8 +80,7 @@ class OldDriverTest {
   @ParameterizedTest
   @CsvSource({
     "sslmode=require&sslrootcert=DIR/other.crt, certificates",
-    "sslrootcert=system, certificates",
-    "gssencmode=require, security requirements"
+    "sslrootcert=system, certificates"
   })
   void olderRequirementsAreStillEnforced(String settings, String named) throws Exception {
     assertThat(run(settings, null)).contains(named).doesNotContain("success");
@@ -91,7 +91,8 @@ class OldDriverTest {
     "channel_binding=REQUIRE, 12",
     "require_auth=none, 11",
     "gssUseDefaultCreds=true, 5",
-    "sslnegotiation=direct, 4"
+    "sslnegotiation=direct, 15",
+    "gssencmode=require, 15"
   })
   void eachSettingNeedsExactlyItsVersion(String setting, int patch) {
     LoginSettings given =
