@@ -162,6 +162,16 @@ class LauncherOptionsTest {
   }
 
   @Test
+  void anArchiveIsNotUsedForAnotherJarWithTheSameDate() throws IOException {
+    launch("stats");
+    FileTime date = Files.getLastModifiedTime(root.resolve("cli/target/sync-diag.jar"));
+    Files.setLastModifiedTime(write("cli/target/sync-diag.jar", "a larger jar"), date);
+
+    assertThat(launch("stats")).doesNotContain("-XX:AOTCache=");
+    assertThat(launch("stats")).contains("-XX:AOTCache=");
+  }
+
+  @Test
   void theArchiveHasNoCodeForThisCpu() throws IOException {
     write("jdk/release", "JAVA_VERSION=\"25\"");
 
