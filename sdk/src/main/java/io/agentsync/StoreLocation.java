@@ -141,13 +141,6 @@ public record StoreLocation(String location, boolean given) {
       return given.get() + File.separator + NAME;
     }
     // Without a home directory, "~" remains, and opening the store reports the problem.
-    String store = Location.home(environment).orElse("~") + OF_USER;
-    // Earlier versions ignored HOME. Keep using their store until one exists under HOME.
-    String earlier = System.getProperty("user.home") + OF_USER;
-    return !isStore(store) && isStore(earlier) ? earlier : store;
-  }
-
-  private static boolean isStore(String path) {
-    return GitRepository.resolve(Path.of("/"), path + "/settings").isPresent();
+    return Location.home(environment).orElse("~") + OF_USER;
   }
 }

@@ -67,19 +67,14 @@ class StoreLocationTest {
   }
 
   @Test
-  void whatEarlierVersionsWroteIsUsed_untilThereIsAStoreBelowHome(
-      @TempDir Path home, @TempDir Path ofUser) throws IOException {
+  void aFreshHomeDoesNotGetTheStoreOfTheAccount(@TempDir Path home, @TempDir Path ofUser)
+      throws IOException {
     Map<String, String> environment = Map.of("HOME", home.toString());
-    Path earlier = ofUser.resolve(".local/state/agent-sync");
-    Files.createDirectories(earlier.resolve("settings"));
+    Files.createDirectories(ofUser.resolve(".local/state/agent-sync/settings"));
     String before = System.setProperty("user.home", ofUser.toString());
     try {
       assertThat(StoreLocation.find(NOTHING, environment, NO_REPOSITORY).location())
-          .isEqualTo(earlier.toString());
-      Path now = home.resolve(".local/state/agent-sync");
-      Files.createDirectories(now.resolve("settings"));
-      assertThat(StoreLocation.find(NOTHING, environment, NO_REPOSITORY).location())
-          .isEqualTo(now.toString());
+          .isEqualTo(home.resolve(".local/state/agent-sync").toString());
     } finally {
       System.setProperty("user.home", before);
     }

@@ -45,11 +45,11 @@ find_store() {
   case ${XDG_STATE_HOME-} in
     /*) store=$XDG_STATE_HOME/agent-sync && return ;;
   esac
-  store=${HOME-}/.local/state/agent-sync
-  if [ ! -d "$store/settings" ]; then # without HOME, or written by an earlier version, which ignored it
-    # macOS has no getent. In both formats, the home directory is the last field but one.
-    store=$({ getent passwd "$(id -u)" || id -P; } | awk -F: '{ print $(NF - 1) }')/.local/state/agent-sync
-  fi
+  case ${HOME-} in
+    /*) store=$HOME/.local/state/agent-sync && return ;;
+  esac
+  # macOS has no getent. In both formats, the home directory is the last field but one.
+  store=$({ getent passwd "$(id -u)" || id -P; } | awk -F: '{ print $(NF - 1) }')/.local/state/agent-sync
 }
 
 # Prints the path in a URI.

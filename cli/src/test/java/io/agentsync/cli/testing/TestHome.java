@@ -6,8 +6,8 @@ import java.util.Map;
 
 /**
  * Keeps a process out of the developer's home directory if it does not inherit the variables that
- * the parent POM sets. {@code HOME} alone is not enough: Java takes {@code user.home} from the user
- * database, and the library falls back on a store there.
+ * the parent POM sets. Java takes {@code user.home} from the user database, and the library uses
+ * that if {@code HOME} is not set.
  */
 public final class TestHome {
 
