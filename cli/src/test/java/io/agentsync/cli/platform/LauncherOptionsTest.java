@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.invocation.ToolDirectory;
+import io.agentsync.cli.live.UserEnvironment;
 import io.agentsync.cli.testing.Checkout;
 import io.agentsync.cli.testing.Page;
 import java.io.IOException;
@@ -11,7 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,7 +77,13 @@ class LauncherOptionsTest {
   }
 
   private String launch(String subcommand, String javaHome) throws IOException {
+    return launch(subcommand, javaHome, Map.of());
+  }
+
+  private String launch(String subcommand, String javaHome, Map<String, String> variables)
+      throws IOException {
     ProcessBuilder builder = new ProcessBuilder("sh", "-c", LAUNCH, "sh", subcommand);
+    builder.environment().putAll(variables);
     builder.directory(root.toFile()).redirectErrorStream(true);
     builder.environment().put("JAVA_HOME", javaHome);
     builder.environment().put("XDG_CACHE_HOME", root + "/cache");
@@ -169,6 +179,29 @@ class LauncherOptionsTest {
 
     assertThat(launch("stats")).doesNotContain("-XX:AOTCache=");
     assertThat(launch("stats")).contains("-XX:AOTCache=");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"step", "fanout", "monitor"})
+  void aCommandGetsTheCallersVariables_whateverNamesTheLauncherUses(String subcommand)
+      throws IOException {
+    write("jdk/bin/java", JAVA.replace("for word;", "env; for word;"));
+    launch("stats");
+    Map<String, String> own = new HashMap<>();
+    Pattern.compile("\\b[a-z][a-z_]*\\b")
+        .matcher(Files.readString(root.resolve("scripts/sync-diag")))
+        .results()
+        .forEach(it -> own.put(it.group(), "mine"));
+
+    Map<String, String> seen = new HashMap<>();
+    launch(subcommand, root + "/jdk", own)
+        .lines()
+        .map(it -> it.split("=", 2))
+        .filter(it -> it.length == 2)
+        .forEach(it -> seen.put(it[0], it[1]));
+    UserEnvironment.restore(seen);
+
+    assertThat(own.keySet().stream().filter(it -> !"mine".equals(seen.get(it)))).isEmpty();
   }
 
   @Test
