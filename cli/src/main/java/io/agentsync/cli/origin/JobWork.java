@@ -77,7 +77,7 @@ final class JobWork {
     }
 
     Author author(CommandWork work) {
-      return new Author(order == Order.LATER && isInFront(work) ? Order.EARLIER : order, work);
+      return new Author(order, work);
     }
   }
 
@@ -195,21 +195,6 @@ final class JobWork {
         .anyMatch(it -> it.lastFailure().filter(at -> !at.isBefore(time)).isPresent());
   }
 
-  /**
-   * A stage that has been added to the script has a late first call. It shows that it comes first
-   * by working in a run that has not reached this stage.
-   */
-  private boolean isInFront(CommandWork work) {
-    Optional<Long> called = ownHistory().flatMap(StageHistory::lastCallingRun);
-    return work.run() > called.orElse(0L)
-        && (called.isPresent() || work.run() == notes.run)
-        && records.works().reversed().stream().noneMatch(it -> it.work().run() >= work.run());
-  }
-
-  private Optional<StageHistory> ownHistory() {
-    return histories().stream().filter(it -> it.id().equals(stage)).findAny();
-  }
-
   private static Optional<Author> last(Stream<Author> authors) {
     return authors.max(Comparator.comparingLong(Author::at));
   }
@@ -223,17 +208,23 @@ final class JobWork {
 
   private Stream<Writes> stages() {
     if (all == null) {
-      Instant first = ownHistory().map(StageHistory::firstCall).orElse(Instant.MAX);
-      all =
-          histories().stream()
-              .map(it ->
-                  new Writes(
-                      it.id().equals(stage)
-                          ? Order.SAME
-                          : it.firstCall().isAfter(first) ? Order.LATER : Order.EARLIER,
-                      it.works()))
-              .toList();
+      Optional<StageHistory> mine =
+          histories().stream().filter(it -> it.id().equals(stage)).findAny();
+      all = histories().stream().map(it -> new Writes(orderOf(it, mine), it.works())).toList();
     }
     return all.stream();
+  }
+
+  /** A stage that has been added in front has a late first call, but this run reaches it first. */
+  private Order orderOf(StageHistory other, Optional<StageHistory> mine) {
+    if (other.id().equals(stage)) {
+      return Order.SAME;
+    }
+    Instant firstCall = mine.map(StageHistory::firstCall).orElse(Instant.MAX);
+    Instant reached = mine.flatMap(StageHistory::reached).orElse(Instant.MAX);
+    return other.firstCall().isAfter(firstCall)
+            && other.reached().filter(reached::isAfter).isEmpty()
+        ? Order.LATER
+        : Order.EARLIER;
   }
 }

@@ -26,7 +26,7 @@ sealed interface Mention {
   /** How a command line has a name. */
   enum Form {
     WORD,
-    /** As a piece of a word without spaces, or of a shell string. */
+    /** As a piece of a word without spaces, or of a shell string outside its quoted sentences. */
     PIECE,
     /** As a piece of any other text, such as a prompt. */
     PROSE

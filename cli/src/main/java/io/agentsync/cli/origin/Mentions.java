@@ -65,15 +65,17 @@ final class Mentions {
       if (!searched) {
         names.add(new Name(String.valueOf(at), word, Form.WORD));
       }
-      List<String> all = !searched && isFile(nameIn(word)) ? List.of() : WordPieces.of(word);
+      List<WordPieces.Piece> all =
+          !searched && isFile(nameIn(word)) ? List.of() : WordPieces.of(word);
       boolean isProse =
           all.size() > 1
               && word.chars().anyMatch(Character::isWhitespace)
               && !(at > 0 && SHELL_OPTION.matcher(words.get(at - 1)).matches());
       for (int i = 0; i < all.size(); i++) {
-        String piece = all.get(i);
+        String piece = all.get(i).text();
+        Form form = (isProse || all.get(i).inSentence()) ? Form.PROSE : Form.PIECE;
         if (!searched && (WordPieces.isPath(piece) || piece.contains(INPUT))) {
-          pieces.add(new Name(at + "." + i, piece, isProse ? Form.PROSE : Form.PIECE));
+          pieces.add(new Name(at + "." + i, piece, form));
         }
         if (!piece.contains("/") && !piece.contains(INPUT)) {
           // A prompt may happen to contain the name of a script.

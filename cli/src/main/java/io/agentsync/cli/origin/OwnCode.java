@@ -121,7 +121,7 @@ final class OwnCode {
   private void collect(String name, Map<String, String> bodies) {
     String body = call.variable("BASH_FUNC_" + name + "%%").orElse(null);
     if (body != null && bodies.put(name, body) == null) {
-      WordPieces.ofAnyLength(body).forEach(it -> collect(it, bodies));
+      WordPieces.ofAnyLength(body).forEach(it -> collect(it.text(), bodies));
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.agentsync.cli.origin;
 
+import java.util.BitSet;
 import java.util.List;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -20,16 +20,35 @@ final class WordPieces {
   private static final Pattern PIECE =
       Pattern.compile("[^\\s\\p{Z}\"'`\\p{Pi}\\p{Pf}\u201e@=,:;|&<>(){}\\[\\]$*?!#\\\\]+(?<!\\.)");
 
+  private static final Pattern QUOTED = Pattern.compile("\"[^\"]*+\"|'[^']*+'");
+
+  /**
+   * One piece of a word.
+   *
+   * @param inSentence whether it stands in quotes, together with white space
+   */
+  record Piece(String text, boolean inSentence) {}
+
   private WordPieces() {}
 
   /** Returns the pieces of a word, without the targets of its redirections. */
-  static List<String> of(String word) {
+  static List<Piece> of(String word) {
     return word.length() > LONGEST ? List.of() : ofAnyLength(word);
   }
 
-  static List<String> ofAnyLength(String text) {
+  static List<Piece> ofAnyLength(String text) {
     String read = text.indexOf('>') < 0 ? text : REDIRECTION.matcher(text).replaceAll(" ");
-    return PIECE.matcher(read).results().map(MatchResult::group).toList();
+    BitSet sentences = new BitSet();
+    QUOTED
+        .matcher(read)
+        .results()
+        .filter(it -> it.group().chars().anyMatch(Character::isWhitespace))
+        .forEach(it -> sentences.set(it.start(), it.end()));
+    return PIECE
+        .matcher(read)
+        .results()
+        .map(it -> new Piece(it.group(), sentences.get(it.start())))
+        .toList();
   }
 
   /** Returns whether a piece looks like the name of a file, rather than like a word or a URL. */

@@ -2,6 +2,7 @@ package io.agentsync.cli.origin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.cli.origin.Project.Call;
 import io.agentsync.cli.origin.Project.Kind;
 import io.agentsync.cli.testing.Tool;
 import java.io.IOException;
@@ -200,13 +201,15 @@ class WhoseChangeTest {
     assertThat(project.step("plan", plan).cost()).isEqualTo("2");
   }
 
-  @Test
-  void theTasksOfACodingAgentMayBuildOnEachOther() {
+  @ParameterizedTest
+  @CsvSource(
+      quoteCharacter = '^',
+      value = {"-p, Work on app.py", "-c, agent 'Work on app.py' | jq"})
+  void theTasksOfACodingAgentMayBuildOnEachOther(String option, String word) {
     String code = "echo $1 >" + project.path("app.py");
-    ABC.forEach(it -> project.step("code", project.shell(code, it, "Work on app.py")));
+    ABC.forEach(it -> project.step("code", project.shell(code, it, option, word)));
 
-    assertThat(project.step("code", project.shell(code, "a", "Work on app.py")).cost())
-        .isEqualTo("0");
+    assertThat(project.step("code", project.shell(code, "a", option, word)).cost()).isEqualTo("0");
   }
 
   @Test
@@ -230,11 +233,40 @@ class WhoseChangeTest {
     project.step("fetch", writing("new"));
     if (interrupted) {
       project.beginRun();
+      project.step("fetch", writing("new"));
     }
 
     assertThat(project.fanout(ABC, reading("{}")).cost()).isEqualTo("2");
     project.beginRun();
+    project.step("fetch", writing("new"));
     assertThat(project.fanout(ABC, reading("{}"), "--changed=repeat").cost()).isEqualTo("0 a b c");
+  }
+
+  @Test
+  void itIsEarlierForEveryCallOfALoop() {
+    project.write("file.md", "old");
+    project.beginRun();
+    ABC.forEach(it -> project.step("s", project.shell(":", it, "Translate file.md")));
+    project.beginRun();
+    project.step("fetch", writing("new"));
+
+    assertThat(
+            ABC.stream().map(it -> project.step("s", project.shell(":", it, "Translate file.md"))))
+        .extracting(Call::cost)
+        .containsExactly("0 a", "0 b", "0 c");
+  }
+
+  @Test
+  void aRunThatSkipsAStageDoesNotChangeTheOrder() throws InterruptedException {
+    project.write("file.md", "rough");
+    project.beginRun();
+    project.step("review", reading("review"));
+    project.beginRun();
+    project.step("revise", writing("polished"));
+    Thread.sleep(30);
+    project.beginRun();
+
+    assertThat(project.step("review", reading("review")).cost()).isEqualTo("0");
   }
 
   @Test

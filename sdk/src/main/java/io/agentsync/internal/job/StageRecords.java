@@ -107,6 +107,8 @@ public record StageRecords(
             former.stream().filter(it -> !lost.containsKey(it.worker())).toList(),
             unanswered,
             found.works(),
-            () -> new JobStages(context.store(), context.scope().id()).histories()));
+            () ->
+                new JobStages(context.store(), context.scope().id())
+                    .histories(review.call().map(StageCall::run))));
   }
 }

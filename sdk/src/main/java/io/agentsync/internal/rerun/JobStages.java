@@ -39,10 +39,10 @@ public final class JobStages {
   }
 
   /** Returns what the commands of each gather have done. */
-  public List<StageHistory> histories() {
+  public List<StageHistory> histories(Optional<Long> run) {
     List<StageHistory> histories = new ArrayList<>();
-    gathers.forEach(
-        (id, point) -> point.gather().ifPresent(it -> histories.add(it.queries().history(id))));
+    gathers.forEach((id, point) ->
+        point.gather().ifPresent(it -> histories.add(it.queries().history(id, run))));
     return histories;
   }
 

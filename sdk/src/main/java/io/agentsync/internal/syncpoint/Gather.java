@@ -516,7 +516,7 @@ public final class Gather extends Generation {
       attempts.noteFailure(failure.get(), record.at().wall());
     }
     if (failure.isEmpty() && !record.origin().isEmpty() && !results.hasResultOf(worker)) {
-      origins().add(worker, record.origin());
+      origins().add(worker, record.origin(), record.at().wall());
     }
     boolean tooLarge =
         receipt == Status.RECORDED && failure.filter(ResultLimits::isRefusal).isPresent();

@@ -261,15 +261,15 @@ public final class GatherQueries {
     return attempts.began;
   }
 
-  /** Returns what the commands of all attempts have done (JOB-16). */
-  public StageHistory history(String id) {
+  /** Returns what the commands of all attempts have done, for a run of {@code resume} (JOB-16). */
+  public StageHistory history(String id, Optional<Long> run) {
     Optional<Instant> lastFailure =
         gather.attempts().reversed().stream().flatMap(it -> failureIn(it).stream()).findFirst();
     return new StageHistory(
         id,
         attempts.began.wall(),
         List.copyOf(gather.origins().works()),
-        gather.origins().lastCallingRun(),
+        run.flatMap(gather.origins()::reachedBy),
         lastFailure);
   }
 

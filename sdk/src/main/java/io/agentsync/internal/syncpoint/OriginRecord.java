@@ -13,7 +13,7 @@ public sealed interface OriginRecord extends GatherRecord {
 
     @Override
     public void applyTo(SyncPoint point) {
-      point.gather().ifPresent(gather -> gather.origins().add(agent, origin));
+      point.gather().ifPresent(gather -> gather.origins().add(agent, origin, at.wall()));
     }
   }
 

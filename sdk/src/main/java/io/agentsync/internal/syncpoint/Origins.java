@@ -54,6 +54,7 @@ public final class Origins {
   private final Map<String, Origin> byWorker = new HashMap<>();
 
   private final List<CommandWork.By> works = new ArrayList<>();
+  private final Map<Long, Instant> reached = new HashMap<>();
 
   /** The calls of the newest run that has made any. */
   private final List<Call> calls = new ArrayList<>();
@@ -154,11 +155,9 @@ public final class Origins {
     return Optional.empty();
   }
 
-  /**
-   * Returns the newest run that has finished or replayed the stage, unless a trim has come since.
-   */
-  public Optional<Long> lastCallingRun() {
-    return calls.stream().findFirst().map(it -> it.call().run());
+  /** Returns when a run has first received a result of the stage, or run one of its commands. */
+  public Optional<Instant> reachedBy(long run) {
+    return Optional.ofNullable(reached.get(run));
   }
 
   /** Returns whether the journal has a call from before a time that a later run has outdated. */
@@ -166,8 +165,9 @@ public final class Origins {
     return firstOutdatedCall.filter(before::isAfter).isPresent();
   }
 
-  void add(String worker, Origin origin) {
+  void add(String worker, Origin origin, Instant at) {
     origin.work().ifPresent(it -> works.add(new CommandWork.By(worker, it)));
+    origin.work().ifPresent(it -> reached.putIfAbsent(it.run(), at));
     byWorker.merge(worker, origin.withFiles(origin.files()), Origin::updatedBy);
   }
 
@@ -178,6 +178,7 @@ public final class Origins {
       callsBefore.clear();
     }
     calls.add(new Call(call, workers, at));
+    reached.putIfAbsent(call.run(), at);
   }
 
   /** Sets a success aside with all that is known about it, because its worker may work again. */
@@ -191,7 +192,7 @@ public final class Origins {
     Held result = held.remove(worker);
     if (result != null) {
       beginAgain(worker);
-      add(worker, result.origin());
+      add(worker, result.origin(), result.since());
       result
           .call()
           .filter(it -> !calls.isEmpty() && calls.get(0).call().run() == it.call().run())
