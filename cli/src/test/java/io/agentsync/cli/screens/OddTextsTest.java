@@ -91,6 +91,7 @@ class OddTextsTest {
           "--require-alive",
           "--from",
           "--deliver-to",
+          "--changed",
           "exec --payload",
           "exec --text-file",
           "deliver --text-file",

@@ -287,13 +287,13 @@ class GatherCommandTest {
   }
 
   @Test
-  void g05_aSecondResultExitsWith0_andTheFirstCounts() {
+  void g05_aDifferentSecondResultExitsWith2_andTheFirstCounts() {
     run("deliver job --agent a --payload 1");
 
     Ran ran = run("deliver job --agent a --payload 2");
 
-    assertThat(ran.code()).isZero();
-    assertThat(ran.out()).contains("already delivered");
+    assertThat(ran.code()).isEqualTo(2);
+    assertThat(ran.err()).contains("different result");
     assertThat(run("gather job --agent lead --from a").out()).contains("Result from a: 1");
   }
 

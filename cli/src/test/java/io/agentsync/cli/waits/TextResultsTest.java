@@ -73,7 +73,7 @@ class TextResultsTest {
   }
 
   private Path keptBy(Ran ran) {
-    return Path.of(ran.err().replaceFirst("(?s).* is kept in ", "").strip());
+    return Path.of(ran.err().replaceFirst("(?s).* is kept in ([^\\n]*).*", "$1").strip());
   }
 
   private List<String> saved() {
