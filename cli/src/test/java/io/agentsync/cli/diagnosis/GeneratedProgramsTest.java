@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisabledOnOs(OS.WINDOWS)
 class GeneratedProgramsTest {
 
-  private static final int PROGRAMS_IN_CI = 200;
+  private static final int PROGRAMS_IN_CI = 120;
   private static final int PROGRAMS =
       Integer.getInteger("agentsync.programs", TestSize.of(PROGRAMS_IN_CI, 1000));
   private static final int CHAINS = Integer.getInteger("agentsync.chains", (PROGRAMS + 7) / 8);

@@ -7,6 +7,7 @@ import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.Durations;
 import io.agentsync.model.ManualTime;
 import io.agentsync.model.text.ShellWord;
+import io.agentsync.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,16 +44,19 @@ class HealthSituationsTest {
   private final List<String> mails = new ArrayList<>();
   private String options = "";
 
-  static Stream<Named<List<String>>> situations() throws IOException {
+  static List<Named<List<String>>> situations() throws IOException {
     String table = Files.readString(Path.of("src/test/resources/health-situations.txt"));
-    return Stream.of(table.split("(?m)^= ", -1))
-        .skip(1)
-        .map(it ->
-            it.lines()
-                .map(String::strip)
-                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-                .toList())
-        .map(it -> Named.of(it.get(0), it.subList(1, it.size())));
+    return TestSize.sample(
+        65,
+        Stream.of(table.split("(?m)^= ", -1))
+            .skip(1)
+            .map(it ->
+                it.lines()
+                    .map(String::strip)
+                    .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                    .toList())
+            .map(it -> Named.of(it.get(0), it.subList(1, it.size())))
+            .toList());
   }
 
   @ParameterizedTest

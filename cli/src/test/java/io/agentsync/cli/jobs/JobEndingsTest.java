@@ -10,6 +10,7 @@ import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.text.Scope;
 import io.agentsync.testing.NeedsProc;
 import io.agentsync.testing.ShortPath;
+import io.agentsync.testing.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,7 +94,7 @@ class JobEndingsTest {
         rows.add(new EndingRow(ending, steps.toString(), cells));
       }
     }
-    return rows;
+    return TestSize.sample(90, rows);
   }
 
   private static List<String> cells(String line) {

@@ -3,15 +3,17 @@ package io.agentsync.zookeeper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.testing.TestSize;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A namespace that a released commit wrote opens whole, and its gathers, jobs and teams continue.
@@ -22,28 +24,46 @@ class ReleasedEnsembleTest {
 
   @TempDir private Path directory;
 
+  static List<String> gathers() {
+    return TestSize.sample(
+        1, List.of("595563b0", "56382627-gathers", "9fd4d8fb-gathers", "1b16d44b-gathers"));
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"595563b0", "56382627-gathers", "9fd4d8fb-gathers", "1b16d44b-gathers"})
+  @MethodSource("gathers")
   void gathersAndSamplesMeanWhatTheyMeantToTheRelease(String release) throws Exception {
     assertSameFacts(release, "SampleGathers");
   }
 
+  static List<String> jobs() {
+    return TestSize.sample(
+        1, List.of("900d35e5", "56382627-jobs", "9fd4d8fb-jobs", "1b16d44b-jobs"));
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"900d35e5", "56382627-jobs", "9fd4d8fb-jobs", "1b16d44b-jobs"})
+  @MethodSource("jobs")
   void jobsMeanWhatTheyMeantToTheRelease_andContinueWithoutRepeatingAWorker(String release)
       throws Exception {
     assertSameFacts(release, "SampleJobs");
   }
 
+  static List<String> resumedJobs() {
+    return TestSize.sample(1, List.of("56382627-resumed", "9fd4d8fb-resumed", "1b16d44b-resumed"));
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"56382627-resumed", "9fd4d8fb-resumed", "1b16d44b-resumed"})
+  @MethodSource("resumedJobs")
   void resumeFinishesAKilledJobWithoutRepeatingACall_whateverItsInputs(String release)
       throws Exception {
     assertSameFacts(release, "SampleResumedJobs");
   }
 
+  static List<String> stages() {
+    return TestSize.sample(1, List.of("9fd4d8fb-stages", "1b16d44b-stages"));
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"9fd4d8fb-stages", "1b16d44b-stages"})
+  @MethodSource("stages")
   void finishedPartialRedoneAndKilledStagesRepeatOnlyWhatTheyOwe(String release) throws Exception {
     assertSameFacts(release, "SampleStages");
   }
