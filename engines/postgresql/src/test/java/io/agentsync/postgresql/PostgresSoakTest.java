@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("needs-idle-machine")
 @Tag("soak")
+@Tag("full-size-only")
 class PostgresSoakTest implements SoakContract {
 
   private TestServer server;

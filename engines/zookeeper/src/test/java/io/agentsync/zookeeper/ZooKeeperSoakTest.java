@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 
 @Tag("needs-idle-machine")
 @Tag("soak")
+@Tag("full-size-only")
 class ZooKeeperSoakTest implements SoakContract {
 
   private TestingServer server;
