@@ -23,7 +23,7 @@ sealed interface Mention {
     }
   }
 
-  /** How a command line has a name. */
+  /** How a name appears in a command line. */
   enum Form {
     WORD,
     /** As a piece of a word without spaces, or of a shell string outside its quoted sentences. */

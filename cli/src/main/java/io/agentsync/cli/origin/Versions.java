@@ -30,7 +30,7 @@ final class Versions {
   /** Begins the version of a directory, and is the whole version if that has no results. */
   static final String DIRECTORY = "/";
 
-  /** Reading a file after its command takes from the command's timeout. */
+  /** Reading a file after its command has ended counts toward that command's timeout. */
   private static final long QUICK_TO_READ = 64 << 20;
 
   private static final int TYPE_BITS = 0170000;
