@@ -17,8 +17,6 @@ module io.agentsync {
   exports io.agentsync.model;
   exports io.agentsync.admin to
       io.agentsync.cli;
-  exports io.agentsync.admin.access to
-      io.agentsync.cli;
   exports io.agentsync.internal.alert to
       io.agentsync.cli;
   exports io.agentsync.internal.command to
@@ -28,8 +26,6 @@ module io.agentsync {
   exports io.agentsync.internal.location to
       io.agentsync.cli;
   exports io.agentsync.internal.rerun to
-      io.agentsync.cli;
-  exports io.agentsync.model.access to
       io.agentsync.cli;
   exports io.agentsync.model.report to
       io.agentsync.cli;

@@ -8,6 +8,7 @@ import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.Delivery;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.ResultType;
@@ -15,8 +16,6 @@ import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
-import io.agentsync.model.access.Arguments;
-import io.agentsync.model.access.Timeouts;
 import io.agentsync.model.text.Payloads;
 import java.time.Duration;
 import java.util.Arrays;
@@ -243,7 +242,8 @@ public final class Agent implements AutoCloseable {
    *     years
    */
   public void doing(@Nullable String action, Duration expected) {
-    joined.report(action, Optional.of(Timeouts.require("An expected duration", expected)));
+    joined.report(
+        action, Optional.of(InternalModel.requireTimeout("An expected duration", expected)));
   }
 
   /**
@@ -295,7 +295,7 @@ public final class Agent implements AutoCloseable {
      * its role.
      */
     public Builder role(String value) {
-      this.role = Arguments.require("role", value);
+      this.role = InternalModel.require("role", value);
       return this;
     }
 
@@ -305,7 +305,7 @@ public final class Agent implements AutoCloseable {
      */
     public Builder capabilities(String... names) {
       this.capabilities =
-          Set.copyOf(Arguments.requireAll("capabilities", asList("capabilities", names)));
+          Set.copyOf(InternalModel.requireAll("capabilities", asList("capabilities", names)));
       return this;
     }
 
@@ -337,7 +337,7 @@ public final class Agent implements AutoCloseable {
      * @throws io.agentsync.model.AgentConflictException if another agent is using the name
      */
     public <E extends Exception> void run(Block<E> block) throws E, InterruptedException {
-      Arguments.require("block", block);
+      InternalModel.require("block", block);
       this.<Boolean, E>call(me -> {
         block.run(me);
         return true;
@@ -347,7 +347,7 @@ public final class Agent implements AutoCloseable {
     /** Like {@link #run}, and returns the block's result. */
     public <T extends @Nullable Object, E extends Exception> T call(Task<T, E> block)
         throws E, InterruptedException {
-      Arguments.require("block", block);
+      InternalModel.require("block", block);
       Agent agent = join();
       return agent.joined.<T, E>runAndClose(me -> block.call(agent));
     }
@@ -366,7 +366,7 @@ public final class Agent implements AutoCloseable {
     public <E extends Exception> Delivery deliver(String gatherId, Task<?, E> block)
         throws E, InterruptedException {
       Names.require("gather ID", gatherId);
-      Arguments.require("block", block);
+      InternalModel.require("block", block);
       return JoinedAgent.<E>deliver(
           context, name, role, capabilities, gatherId, me -> block.call(new Agent(me, others)));
     }
@@ -545,7 +545,7 @@ public final class Agent implements AutoCloseable {
      * @throws InterruptedException if the thread is interrupted, which withdraws the arrival
      */
     public <T> Map<String, T> exchange(T value, Class<T> type) throws InterruptedException {
-      Arguments.require("type", type);
+      InternalModel.require("type", type);
       // An untyped NaN would be refused, but the typed read below converts its name back.
       Object sent = Payloads.isNonFinite(value) ? value.toString() : value;
       bring(sent);
@@ -588,11 +588,11 @@ public final class Agent implements AutoCloseable {
   }
 
   private static Set<String> named(Collection<String> names) {
-    Names.requireAll("agent ID", Arguments.require("agents", names));
+    Names.requireAll("agent ID", InternalModel.require("agents", names));
     return Set.copyOf(names);
   }
 
   private static List<String> asList(String what, String... values) {
-    return Arrays.asList(Arguments.require(what, values));
+    return Arrays.asList(InternalModel.require(what, values));
   }
 }

@@ -14,6 +14,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.Check;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.ReadOnlyStoreException;
@@ -30,8 +31,6 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.SyncStory;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
-import io.agentsync.model.access.Arguments;
-import io.agentsync.model.access.Timeouts;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.text.Scope;
 import java.nio.file.Path;
@@ -204,7 +203,7 @@ public final class AgentSynchronizer implements AutoCloseable {
 
   /** Returns a view in a run or a job. */
   AgentSynchronizer in(Scope scope) {
-    return new AgentSynchronizer(this, Arguments.require("scope", scope));
+    return new AgentSynchronizer(this, InternalModel.require("scope", scope));
   }
 
   /** Returns the location of the store. */
@@ -235,7 +234,7 @@ public final class AgentSynchronizer implements AutoCloseable {
     }
   }
 
-  /** Returns the reports and repairs, which the tool reaches through {@code Internals}. */
+  /** Returns the reports and repairs, which the tool reaches through {@link InternalAccess}. */
   StoreAdmin admin() {
     synchronized (context) {
       if (admin == null) {
@@ -467,7 +466,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   public Optional<SyncResult> awaitSyncPoint(String syncId, Duration maxWait)
       throws InterruptedException {
-    Optional<Duration> most = Optional.of(Timeouts.require(maxWait));
+    Optional<Duration> most = Optional.of(InternalModel.requireTimeout(maxWait));
     JournalName point = context.point(syncId);
     // On a server, this read would have no time limit. The wait rejects an unknown ID by itself.
     boolean check = context.store().onOneMachine() || !context.store().exists();
@@ -483,7 +482,7 @@ public final class AgentSynchronizer implements AutoCloseable {
   public Optional<SyncResult> awaitSyncPoint(String syncId, long generation, Duration maxWait)
       throws InterruptedException {
     JournalName point = context.point(syncId);
-    Timeouts.require(maxWait);
+    InternalModel.requireTimeout(maxWait);
     if (generation < 1) {
       throw new InvalidRequestException(
           "Generation %d is not valid. Generations are numbered from 1.".formatted(generation));

@@ -2,9 +2,9 @@ package io.agentsync;
 
 import io.agentsync.internal.agent.ExecutionGroup;
 import io.agentsync.model.AgentConflictException;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.SyncOutcome;
-import io.agentsync.model.access.Arguments;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -58,7 +58,7 @@ public final class Agents {
   /** Like {@link #executeAll(Collection)}, for agents that are listed one by one. */
   public static Map<String, Map<String, Object>> executeAll(SynchronizedAgent... agents)
       throws Exception {
-    return executeAll(Arrays.asList(Arguments.require("agents", agents)));
+    return executeAll(Arrays.asList(InternalModel.require("agents", agents)));
   }
 
   /**
@@ -76,7 +76,7 @@ public final class Agents {
   public static Map<String, Map<String, Object>> executeAll(
       Collection<? extends SynchronizedAgent> agents) throws Exception {
     Map<String, Callable<Map<String, Object>>> executions = new LinkedHashMap<>();
-    for (SynchronizedAgent agent : Arguments.requireAll("agents", agents)) {
+    for (SynchronizedAgent agent : InternalModel.requireAll("agents", agents)) {
       if (executions.put(agent.getName(), agent::execute) != null) {
         throw new InvalidRequestException(
             "Two of the agents are named \"%s\", so none was started. Give each agent a name of its own."

@@ -6,11 +6,10 @@ import io.agentsync.internal.lead.GatherLead;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Gathered;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.ResultType;
-import io.agentsync.model.access.Arguments;
-import io.agentsync.model.access.Timeouts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -81,8 +80,8 @@ public final class FanOut<I extends @Nullable Object, T> {
       ResultType<T> type,
       Worker<? super I, ? extends T> worker) {
     this.gatherId = Names.require("gather ID", gatherId);
-    this.inputs = new ArrayList<>(Arguments.require("inputs", inputs));
-    Arguments.require("worker", worker);
+    this.inputs = new ArrayList<>(InternalModel.require("inputs", inputs));
+    InternalModel.require("worker", worker);
     this.runner =
         FanOutRunner.of(
             job,
@@ -98,7 +97,7 @@ public final class FanOut<I extends @Nullable Object, T> {
    * queued. A worker that the executor rejects has failed.
    */
   public FanOut<I, T> on(Executor threads) {
-    runner.on(Arguments.require("executor", threads));
+    runner.on(InternalModel.require("executor", threads));
     return this;
   }
 
@@ -131,10 +130,10 @@ public final class FanOut<I extends @Nullable Object, T> {
    * latest run, even if that run has only reused stored results.
    */
   public FanOut<I, T> namedBy(Function<? super I, ?> name) {
-    Arguments.require("name", name);
+    InternalModel.require("name", name);
     runner.namedBy(
         inputs.stream()
-            .map(input -> Arguments.require("name of an input", name.apply(input)).toString())
+            .map(input -> InternalModel.require("name of an input", name.apply(input)).toString())
             .toList());
     return this;
   }
@@ -158,10 +157,10 @@ public final class FanOut<I extends @Nullable Object, T> {
    * counts as another input after a restart.
    */
   public FanOut<I, T> keyedBy(Function<? super I, ?> key) {
-    Arguments.require("key", key);
+    InternalModel.require("key", key);
     runner.keyedBy(
         inputs.stream()
-            .map(input -> Arguments.require("key of an input", key.apply(input)))
+            .map(input -> InternalModel.require("key of an input", key.apply(input)))
             .toList());
     return this;
   }
@@ -171,7 +170,7 @@ public final class FanOut<I extends @Nullable Object, T> {
    * Gathering#within}.
    */
   public FanOut<I, T> within(Duration timeout) {
-    runner.within(Timeouts.require(timeout));
+    runner.within(InternalModel.requireTimeout(timeout));
     return this;
   }
 
@@ -188,7 +187,7 @@ public final class FanOut<I extends @Nullable Object, T> {
    * timeout of the fan-out.
    */
   public FanOut<I, T> eachWithin(Duration timeout) {
-    runner.eachWithin(Timeouts.require(timeout));
+    runner.eachWithin(InternalModel.requireTimeout(timeout));
     return this;
   }
 
@@ -216,13 +215,13 @@ public final class FanOut<I extends @Nullable Object, T> {
    * thread or, with {@link #awaitAsync}, in the background, one call at a time.
    */
   public FanOut<I, T> onResult(BiConsumer<? super I, ? super T> callback) {
-    Arguments.require("callback", callback);
+    InternalModel.require("callback", callback);
     return onResultAt((index, result) -> callback.accept(inputs.get(index), result));
   }
 
   /** Like {@link #onResult}, with the position of the input, which tells duplicates apart. */
   public FanOut<I, T> onResultAt(BiConsumer<Integer, ? super T> callback) {
-    runner.onResult(Arguments.require("callback", callback));
+    runner.onResult(InternalModel.require("callback", callback));
     return this;
   }
 
@@ -263,6 +262,6 @@ public final class FanOut<I extends @Nullable Object, T> {
    * reach the callback only during a call. Set all options before the first call.
    */
   public Optional<Gathered<T>> poll(Duration maxWait) throws InterruptedException {
-    return runner.poll(Timeouts.require(maxWait));
+    return runner.poll(InternalModel.requireTimeout(maxWait));
   }
 }

@@ -3,9 +3,9 @@ package io.agentsync;
 import io.agentsync.internal.lead.GatherLead;
 import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Gathered;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.SyncOptions;
-import io.agentsync.model.access.Arguments;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
 import java.util.Arrays;
@@ -56,7 +56,7 @@ public final class Gathering<T> {
 
   /** Names the workers. This replaces an earlier call of {@code from} or {@link #expect}. */
   public Gathering<T> from(String... names) {
-    return from(Arrays.asList(Arguments.require("workers", names)));
+    return from(Arrays.asList(InternalModel.require("workers", names)));
   }
 
   /**

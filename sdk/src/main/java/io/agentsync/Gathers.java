@@ -12,12 +12,11 @@ import io.agentsync.model.Delivery;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Gathered;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.WorkerFailure;
-import io.agentsync.model.access.Arguments;
-import io.agentsync.model.access.ModelInternals;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -142,7 +141,7 @@ public final class Gathers {
    *     exit code is then only dropped, with a warning.
    */
   public Delivery fail(String gatherId, String worker, WorkerFailure failure) {
-    if (Arguments.require("failure", failure).kind() != WorkerFailure.Kind.FAILED) {
+    if (InternalModel.require("failure", failure).kind() != WorkerFailure.Kind.FAILED) {
       throw new InvalidRequestException(
           "A worker cannot deliver a failure of the kind %s. Use WorkerFailure.reported or threw."
               .formatted(failure.kind()));
@@ -153,7 +152,7 @@ public final class Gathers {
   /** Logs a worker's exception and hands it in as a failure, along with its {@link ErrorDetail}. */
   public Delivery failWith(String gatherId, String worker, Throwable thrown) {
     Courier courier = deliveries.courier(gatherId, worker);
-    deliveries.logFailure(gatherId, worker, Arguments.require("thrown", thrown));
+    deliveries.logFailure(gatherId, worker, InternalModel.require("thrown", thrown));
     return courier.failAfter(thrown, WorkerFailure.threw(thrown), Failures.detail(thrown));
   }
 
@@ -187,9 +186,9 @@ public final class Gathers {
    * @return empty if there is no such gather, or it has not ended
    */
   public <T> Optional<Gathered<T>> result(String gatherId, Class<T> type) {
-    Arguments.require("type", type);
+    InternalModel.require("type", type);
     ResultType<Object> stored =
-        ModelInternals.readBy(ResultType.of(Object.class), context.resultWriter().mapper());
+        InternalModel.readBy(ResultType.of(Object.class), context.resultWriter().mapper());
     return context
         .gathers()
         .readWithResults(gatherId)
@@ -197,7 +196,7 @@ public final class Gathers {
         .flatMap(it ->
             it.result()
                 .map(result ->
-                    ModelInternals.gathered(
+                    InternalModel.gathered(
                             context.handle().readable(context.scope(), result),
                             it.status(),
                             stored,

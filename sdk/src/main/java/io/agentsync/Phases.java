@@ -6,13 +6,12 @@ import io.agentsync.internal.barrier.NamedMember;
 import io.agentsync.internal.barrier.PhaseWaits;
 import io.agentsync.internal.command.MemberListener;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncResult;
-import io.agentsync.model.access.Arguments;
-import io.agentsync.model.access.Timeouts;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -96,7 +95,7 @@ public final class Phases {
 
   static Phases join(Supplier<PhaseWaits> calls, Object agent, Set<String> team, String... phases)
       throws InterruptedException {
-    Names.requireAll("agent ID", Arguments.require("agents", team));
+    Names.requireAll("agent ID", InternalModel.require("agents", team));
     List<String> names = validated(phases);
     PhaseWaits waits = calls.get();
     if (team.isEmpty()) {
@@ -117,7 +116,7 @@ public final class Phases {
   }
 
   private static List<String> validated(String... phases) {
-    List<String> names = Arrays.asList(Arguments.require("phases", phases));
+    List<String> names = Arrays.asList(InternalModel.require("phases", phases));
     Names.requireAll("sync point ID", names);
     if (names.isEmpty() || Set.copyOf(names).size() < names.size()) {
       throw new InvalidRequestException(
@@ -176,7 +175,8 @@ public final class Phases {
    */
   public void dropGuestsAfter(Duration limit) {
     member.dropGuestsAfter(
-        Optional.of(Timeouts.require("The time after which guests are dropped", limit)));
+        Optional.of(
+            InternalModel.requireTimeout("The time after which guests are dropped", limit)));
   }
 
   /**
@@ -209,7 +209,7 @@ public final class Phases {
    *     the agent has not arrived
    */
   public SyncResult advanceWith(Object payload) throws InterruptedException {
-    return member.advanceWith(Arguments.require("payload", payload));
+    return member.advanceWith(InternalModel.require("payload", payload));
   }
 
   /**
@@ -223,7 +223,7 @@ public final class Phases {
    *     version without this method
    */
   public Optional<SyncResult> resultOf(String phase) {
-    return member.resultOf(Arguments.require("phase", phase));
+    return member.resultOf(InternalModel.require("phase", phase));
   }
 
   /** Returns the position, as in {@code process in round 59}. */

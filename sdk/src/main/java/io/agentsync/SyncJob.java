@@ -4,12 +4,11 @@ import io.agentsync.admin.JobAdmin;
 import io.agentsync.internal.job.FanOutRunner;
 import io.agentsync.internal.job.JobFanOuts;
 import io.agentsync.internal.job.ResumedRun;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.JobStatus;
 import io.agentsync.model.Names;
 import io.agentsync.model.ResultType;
-import io.agentsync.model.access.Arguments;
-import io.agentsync.model.access.Timeouts;
 import io.agentsync.model.report.RedoReport;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
@@ -119,7 +118,7 @@ public final class SyncJob implements AutoCloseable {
    */
   public <T extends @Nullable Object, E extends Exception> T resume(Agent.Task<T, E> block)
       throws E, InterruptedException {
-    Arguments.require("block", block);
+    InternalModel.require("block", block);
     begun = true;
     return ResumedRun.<T, E>ofBlock(
             fanOuts, keepsPartial, me -> block.call(new Agent(me, Set.of())))
@@ -199,14 +198,14 @@ public final class SyncJob implements AutoCloseable {
       FanOut.Worker<? super I, ? extends T> work)
       throws InterruptedException {
     fanOuts.requireOpen();
-    Arguments.require("worker", work);
+    InternalModel.require("worker", work);
     begun = true;
     return FanOutRunner.step(
             fanOuts,
             stepId,
             input,
             type,
-            Timeouts.require(timeout),
+            InternalModel.requireTimeout(timeout),
             (me, index) -> work.call(new Agent(me, Set.of()), input))
         .value(0)
         .orElse(null);
@@ -324,8 +323,8 @@ public final class SyncJob implements AutoCloseable {
    *     stage is running, or a name does not fit exactly one worker
    */
   public void redo(String stage, String... workers) {
-    List<String> names = Arrays.asList(Arguments.require("workers", workers));
-    Arguments.requireAll("workers", names);
+    List<String> names = Arrays.asList(InternalModel.require("workers", workers));
+    InternalModel.requireAll("workers", names);
     RedoReport.Refusal refusal = admin().redo(stage, names, false).refusal().orElse(null);
     if (refusal != null) {
       throw new InvalidRequestException(refusal.message());

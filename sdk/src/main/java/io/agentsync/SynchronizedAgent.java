@@ -12,13 +12,12 @@ import io.agentsync.internal.synchronizer.RememberedResults;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Delivery;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
-import io.agentsync.model.access.Arguments;
-import io.agentsync.model.access.Timeouts;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.Map;
@@ -105,7 +104,7 @@ public abstract class SynchronizedAgent {
    */
   protected SynchronizedAgent(String name, AgentSynchronizer synchronizer) {
     this.name = Names.require("agent ID", name);
-    this.synchronizer = Arguments.require("synchronizer", synchronizer);
+    this.synchronizer = InternalModel.require("synchronizer", synchronizer);
     this.results = new RememberedResults(name);
     // Users' tests may pass a mock. It has no context, and a test can stub and verify only public
     // methods, so any further call here would break some of those tests.
@@ -198,7 +197,7 @@ public abstract class SynchronizedAgent {
    * Agent#doing(String, Duration)}.
    */
   public void reportDoing(@Nullable String action, Duration expected) {
-    report(action, Optional.of(Timeouts.require("An expected duration", expected)));
+    report(action, Optional.of(InternalModel.requireTimeout("An expected duration", expected)));
   }
 
   /**
@@ -267,7 +266,7 @@ public abstract class SynchronizedAgent {
    */
   public SyncResult meet(String syncId, Set<String> agents, SyncOptions options)
       throws InterruptedException {
-    SyncOptions blocking = Arguments.require("options", options).whileBlocking();
+    SyncOptions blocking = InternalModel.require("options", options).whileBlocking();
     if (overridesSyncWithAgents) {
       return SyncFuture.resultOf(syncWithAgents(syncId, agents, blocking), name, syncId);
     }
@@ -343,7 +342,7 @@ public abstract class SynchronizedAgent {
    */
   public Delivery deliverToGather(String gatherId, Callable<?> work) throws Exception {
     Names.require("gather ID", gatherId);
-    Arguments.require("work", work);
+    InternalModel.require("work", work);
     return current().deliver(gatherId, work);
   }
 
@@ -359,7 +358,7 @@ public abstract class SynchronizedAgent {
   /** Like the other form, for generic results such as {@code List<Finding>}. */
   public <T> Gathering<T> gatherAsLead(String gatherId, ResultType<T> type) {
     Names.require("gather ID", gatherId);
-    Arguments.require("type", type);
+    InternalModel.require("type", type);
     return new Gathering<>(
         new GatherLead<>(synchronizer.context, gatherId, name, type, current().gathers));
   }
@@ -407,7 +406,7 @@ public abstract class SynchronizedAgent {
    * removed. An agent that holds results for 10,000 IDs logs a warning.
    */
   public Optional<SyncResult> getSyncResult(String syncId) {
-    return results.latest(Arguments.require("syncId", syncId));
+    return results.latest(InternalModel.require("syncId", syncId));
   }
 
   /**
@@ -418,7 +417,7 @@ public abstract class SynchronizedAgent {
    *     agent; rethrow the exception to stop waiting
    */
   public void waitForName(Consumer<AgentConflictException> refusals) {
-    this.retries = RegistrationRetries.of(Arguments.require("refusals", refusals));
+    this.retries = RegistrationRetries.of(InternalModel.require("refusals", refusals));
   }
 
   /**

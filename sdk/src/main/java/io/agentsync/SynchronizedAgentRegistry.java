@@ -25,6 +25,7 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.Durability;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Names;
@@ -33,8 +34,6 @@ import io.agentsync.model.RegistryStats;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
-import io.agentsync.model.access.Arguments;
-import io.agentsync.model.access.Timeouts;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Scope;
 import java.io.IOException;
@@ -112,12 +111,12 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    * of its own, so give the synchronizer and {@code sync-diag --store} the same directory.
    */
   public static SynchronizedAgentRegistry open(Path directory) {
-    return open(Location.ofChecked(Arguments.require("directory", directory), System.getenv()));
+    return open(Location.ofChecked(InternalModel.require("directory", directory), System.getenv()));
   }
 
   /** Opens the registry of the store at a path or URI. */
   public static SynchronizedAgentRegistry open(String store) {
-    return find(Optional.of(Arguments.require("store", store)), Optional.empty());
+    return find(Optional.of(InternalModel.require("store", store)), Optional.empty());
   }
 
   /**
@@ -128,8 +127,8 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    */
   public static SynchronizedAgentRegistry open(String store, Supplier<String> password) {
     return find(
-        Optional.of(Arguments.require("store", store)),
-        Optional.of(Arguments.require("password", password)));
+        Optional.of(InternalModel.require("store", store)),
+        Optional.of(InternalModel.require("password", password)));
   }
 
   private static SynchronizedAgentRegistry find(
@@ -240,7 +239,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     Names.require("agent ID", agentId);
     Profile profile =
         Leases.profile(role, capabilities, Map.of()).assigned(Optional.of(Assignment.in(run)));
-    Arguments.require("command", command);
+    InternalModel.require("command", command);
     return commands.start(agentId, profile, command);
   }
 
@@ -259,7 +258,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
       ProcessHandle process) {
     Names.require("agent ID", agentId);
     Profile profile = Leases.profile(role, capabilities, metadata).assigned(assignmentToRun());
-    long pid = Arguments.require("process", process).pid();
+    long pid = InternalModel.require("process", process).pid();
     agentsForRegistering()
         .unheld()
         .register(journalOf(agentId), ProcessTable.describe(pid), any -> profile);
@@ -297,7 +296,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    */
   public boolean updateAgentStatus(
       String agentId, AgentStatus status, @Nullable String action, Duration expected) {
-    Duration valid = Timeouts.require("An expected duration", expected);
+    Duration valid = InternalModel.requireTimeout("An expected duration", expected);
     return update(agentId, status, Optional.of(FreeText.action(action)), Optional.of(valid));
   }
 
@@ -308,7 +307,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    * @return false if the agent is not registered
    */
   public boolean propose(String agentId, Proposal proposal) {
-    Arguments.require("proposal", proposal);
+    InternalModel.require("proposal", proposal);
     return isRegistered(agentId)
         && agentsOfSession().updates().propose(journalOf(agentId), proposal);
   }
@@ -391,7 +390,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    * @throws StoreException if any entry cannot be read
    */
   public List<String> getAgentsWithSyncCapability(String capability, Liveness liveness) {
-    Arguments.require("liveness", liveness);
+    InternalModel.require("liveness", liveness);
     return activeWith(capability)
         .filter(agent -> agent.liveness() == liveness)
         .map(AgentInfo::agentId)
@@ -399,7 +398,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   }
 
   private Stream<AgentInfo> activeWith(String capability) {
-    Arguments.require("capability", capability);
+    InternalModel.require("capability", capability);
     return agents().stream()
         .filter(agent -> agent.active() && agent.syncCapabilities().contains(capability));
   }
@@ -463,7 +462,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
 
   private boolean update(
       String agentId, AgentStatus status, Optional<String> action, Optional<Duration> expected) {
-    Arguments.require("status", status);
+    InternalModel.require("status", status);
     return isRegistered(agentId)
         && agentsOfSession().updates().update(journalOf(agentId), status, action, expected);
   }

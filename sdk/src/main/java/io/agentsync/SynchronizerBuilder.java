@@ -7,13 +7,12 @@ import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.internal.synchronizer.SynchronizerSettings;
 import io.agentsync.journal.Location;
 import io.agentsync.model.Durability;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.ResultMapper;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
-import io.agentsync.model.access.Arguments;
-import io.agentsync.model.access.Timeouts;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
@@ -59,7 +58,7 @@ public final class SynchronizerBuilder {
    *     which only a shell can expand
    */
   public SynchronizerBuilder store(Path directory) {
-    return store(Location.ofChecked(Arguments.require("directory", directory), environment));
+    return store(Location.ofChecked(InternalModel.require("directory", directory), environment));
   }
 
   /**
@@ -71,7 +70,7 @@ public final class SynchronizerBuilder {
    * DATABASE_URL} of a hosting service. The password is used only to log in, and is never shown.
    */
   public SynchronizerBuilder store(String location) {
-    this.store = Optional.of(Arguments.require("location", location));
+    this.store = Optional.of(InternalModel.require("location", location));
     return this;
   }
 
@@ -84,7 +83,7 @@ public final class SynchronizerBuilder {
    * throws {@link InvalidRequestException}.
    */
   public SynchronizerBuilder password(Supplier<String> supplier) {
-    this.password = Optional.of(Arguments.require("password", supplier));
+    this.password = Optional.of(InternalModel.require("password", supplier));
     return this;
   }
 
@@ -126,7 +125,7 @@ public final class SynchronizerBuilder {
    *     years
    */
   public SynchronizerBuilder timeout(Duration value) {
-    this.timeout = Timeouts.require(value);
+    this.timeout = InternalModel.requireTimeout(value);
     return this;
   }
 
@@ -142,8 +141,9 @@ public final class SynchronizerBuilder {
    * @throws InvalidRequestException if the duration is negative or longer than 10 years
    */
   public SynchronizerBuilder shutdownGrace(Duration value) {
-    boolean none = Arguments.require("shutdown grace", value).isZero();
-    this.shutdownGrace = none ? value : Timeouts.require("A shutdown grace period", value);
+    boolean none = InternalModel.require("shutdown grace", value).isZero();
+    this.shutdownGrace =
+        none ? value : InternalModel.requireTimeout("A shutdown grace period", value);
     return this;
   }
 
@@ -152,7 +152,7 @@ public final class SynchronizerBuilder {
    * Durability#POWER}. An existing store keeps its setting.
    */
   public SynchronizerBuilder durability(Durability value) {
-    this.durability = Arguments.require("durability", value);
+    this.durability = InternalModel.require("durability", value);
     return this;
   }
 
@@ -161,7 +161,7 @@ public final class SynchronizerBuilder {
    * name of the user running the process.
    */
   public SynchronizerBuilder operator(String name) {
-    this.operator = Optional.of(Arguments.require("operator", name));
+    this.operator = Optional.of(InternalModel.require("operator", name));
     return this;
   }
 
@@ -178,13 +178,13 @@ public final class SynchronizerBuilder {
 
   /** Adds a listener for results and causes. */
   public SynchronizerBuilder listener(SyncListener value) {
-    listeners.add(Arguments.require("listener", value));
+    listeners.add(InternalModel.require("listener", value));
     return this;
   }
 
   /** Adds an observer that is called when each wait begins and ends, for example for tracing. */
   public SynchronizerBuilder observer(WaitObserver value) {
-    observers.add(Arguments.require("observer", value));
+    observers.add(InternalModel.require("observer", value));
     return this;
   }
 
@@ -194,7 +194,7 @@ public final class SynchronizerBuilder {
    * modules, mix-ins or settings.
    */
   public SynchronizerBuilder resultMapper(ResultMapper value) {
-    this.resultMapper = Optional.of(Arguments.require("result mapper", value));
+    this.resultMapper = Optional.of(InternalModel.require("result mapper", value));
     return this;
   }
 
@@ -208,7 +208,7 @@ public final class SynchronizerBuilder {
    * that was added first is the outermost.
    */
   public SynchronizerBuilder workerDecorator(UnaryOperator<Runnable> value) {
-    decorators.add(Arguments.require("decorator", value));
+    decorators.add(InternalModel.require("decorator", value));
     return this;
   }
 
@@ -216,7 +216,7 @@ public final class SynchronizerBuilder {
    * Replaces the clock, so that a test can control time; see {@link io.agentsync.model.ManualTime}.
    */
   public SynchronizerBuilder time(TimeSource value) {
-    this.time = Arguments.require("time", value);
+    this.time = InternalModel.require("time", value);
     return this;
   }
 
@@ -225,8 +225,8 @@ public final class SynchronizerBuilder {
    * {@linkplain #sampling(boolean) sampling}. The default is the environment of this process.
    */
   public SynchronizerBuilder environment(Map<String, String> variables) {
-    Arguments.requireAll("variables", Arguments.require("variables", variables).keySet());
-    Arguments.requireAll("variables", variables.values());
+    InternalModel.requireAll("variables", InternalModel.require("variables", variables).keySet());
+    InternalModel.requireAll("variables", variables.values());
     this.environment = Map.copyOf(variables);
     return this;
   }
@@ -236,7 +236,7 @@ public final class SynchronizerBuilder {
    * working directory of this process.
    */
   SynchronizerBuilder workingDirectory(Path value) {
-    this.directory = Arguments.require("working directory", value);
+    this.directory = InternalModel.require("working directory", value);
     return this;
   }
 

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.testing.PublicApi;
 import io.agentsync.testing.Snapshot;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
@@ -40,7 +42,8 @@ public class ApiSnapshotTest {
   }
 
   @Test
-  void noModuleHidesAnythingFromTheJavadoc() throws IOException {
+  void onlyTheInternalClassesAreHiddenFromTheJavadoc() throws IOException {
+    List<String> hidden = new ArrayList<>();
     for (String module :
         List.of(
             "sdk",
@@ -48,14 +51,24 @@ public class ApiSnapshotTest {
             "engines/postgresql",
             "engines/zookeeper",
             "engines/testkit")) {
-      try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
+      Path sources = Path.of("..", module, "src/main/java");
+      try (Stream<Path> files = Files.walk(sources)) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
-          assertThat(Files.readAllLines(file))
-              .as("%s: what users should not call must not be public", file)
-              .noneMatch(line -> line.contains("@hidden"));
+          if (Files.readString(file).contains("@hidden")) {
+            hidden.add(
+                sources
+                    .relativize(file)
+                    .toString()
+                    .replace(".java", "")
+                    .replace(File.separatorChar, '.'));
+          }
         }
       }
     }
+
+    assertThat(hidden)
+        .as("what users should not call must not be public")
+        .containsExactlyInAnyOrderElementsOf(PublicApi.INTERNAL);
   }
 
   @Test

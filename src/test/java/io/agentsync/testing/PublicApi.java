@@ -26,6 +26,10 @@ import java.util.stream.Stream;
 /** The public types of a module and their members, one fact a line. */
 public final class PublicApi {
 
+  /** The classes that are public only for the library's own use. */
+  public static final Set<String> INTERNAL =
+      Set.of("io.agentsync.InternalAccess", "io.agentsync.model.InternalModel");
+
   private final SortedSet<String> facts = new TreeSet<>();
 
   private PublicApi() {}
@@ -48,7 +52,7 @@ public final class PublicApi {
               .filter(path -> path.endsWith(".class") && !path.endsWith("-info.class"))
               .toList()) {
         String name = file.substring(0, file.lastIndexOf('.')).replace(File.separatorChar, '.');
-        if (exported.test(name.substring(0, name.lastIndexOf('.')))) {
+        if (exported.test(name.substring(0, name.lastIndexOf('.'))) && !INTERNAL.contains(name)) {
           api.add(Class.forName(name, false, PublicApi.class.getClassLoader()));
         }
       }

@@ -1,8 +1,8 @@
 package io.agentsync.benchmark;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
-import io.agentsync.admin.access.Internals;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -35,7 +35,7 @@ final class AgentSyncJobs extends JobService {
   @Override
   int countRunning() {
     return (int)
-        Internals.admin(sync).jobs().since(Instant.now()).jobs().stream()
+        InternalAccess.admin(sync).jobs().since(Instant.now()).jobs().stream()
             .filter(it -> it.ended().isEmpty())
             .count();
   }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.StoreLocation;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.testing.Modes;
 import io.agentsync.cli.testing.Page;
 import io.agentsync.cli.testing.TestStore;
@@ -228,7 +228,7 @@ class RemediesTest {
 
   private static List<Finding> findings(Path store, int minutesLater) {
     try (AgentSynchronizer sync = open(store, minutesLater)) {
-      return Internals.admin(sync).diagnoseAll().syncPoints().stream()
+      return InternalAccess.admin(sync).diagnoseAll().syncPoints().stream()
           .flatMap(point -> point.findings().stream())
           .toList();
     }

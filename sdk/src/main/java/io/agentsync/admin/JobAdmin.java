@@ -25,11 +25,10 @@ import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.ReopenOperation.Retry;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.model.Gathered;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.ResultType;
-import io.agentsync.model.access.Arguments;
-import io.agentsync.model.access.ModelInternals;
 import io.agentsync.model.report.CancelReport;
 import io.agentsync.model.report.Cancellation;
 import io.agentsync.model.report.RedoReport;
@@ -125,7 +124,7 @@ public final class JobAdmin {
   }
 
   private static Optional<String> stored(Optional<String> reason) {
-    return Arguments.require("reason", reason)
+    return InternalModel.require("reason", reason)
         .map(String::strip)
         .filter(it -> !it.isEmpty())
         .map(FreeText::reason);
@@ -334,7 +333,7 @@ public final class JobAdmin {
         .flatMap(it ->
             it.result()
                 .map(result ->
-                    ModelInternals.gathered(
+                    InternalModel.gathered(
                         context.handle().readable(Scope.ofJob(id), result),
                         it.status(),
                         ResultType.of(Object.class),

@@ -31,11 +31,11 @@ import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncResult;
-import io.agentsync.model.access.Arguments;
 import io.agentsync.model.report.Desertion;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.MissedByScript;
@@ -258,7 +258,7 @@ public final class LocalAgents {
    * process has registered, and costs a read of the registry for each arrival.
    */
   public void recordArrivalsOf(String agent) {
-    context.arrivals().follow(Arguments.require("agent", agent));
+    context.arrivals().follow(InternalModel.require("agent", agent));
   }
 
   /**

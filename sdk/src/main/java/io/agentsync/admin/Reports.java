@@ -7,10 +7,10 @@ import io.agentsync.internal.inspect.health.StoreSurveyor;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.TimeSource;
-import io.agentsync.model.access.Arguments;
 import io.agentsync.model.report.Activities;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.CheckIns;
@@ -199,11 +199,11 @@ public final class Reports {
   }
 
   public WaitRepair repair(String syncId, long generation, SyncRepair how) {
-    return repairs.repair(point(syncId), generation, Arguments.require("how", how));
+    return repairs.repair(point(syncId), generation, InternalModel.require("how", how));
   }
 
   public WaitRepair previewRepair(String syncId, long generation, SyncRepair how) {
-    return repairs.preview(point(syncId), generation, Arguments.require("how", how));
+    return repairs.preview(point(syncId), generation, InternalModel.require("how", how));
   }
 
   /** Returns the round of a generation, if it is at a phase and the store still has it. */

@@ -33,6 +33,7 @@ import io.agentsync.journal.StoreCheckup;
 import io.agentsync.model.Check;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.Problem;
@@ -49,7 +50,6 @@ import io.agentsync.model.SyncStory;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
-import io.agentsync.model.access.Arguments;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.CleanupResult;
 import io.agentsync.model.report.FanOutStage;
@@ -219,7 +219,7 @@ public final class StoreAdmin {
 
   /** Sets who is told how far a long report or cleanup has come. */
   public void onProgress(Progress listener) {
-    progress = Arguments.require("listener", listener);
+    progress = InternalModel.require("listener", listener);
     cache.onProgress(listener);
   }
 
@@ -290,7 +290,7 @@ public final class StoreAdmin {
    * cannot be read are omitted.
    */
   public Map<String, String> roles(Collection<String> agentIds) {
-    Arguments.requireAll("agentIds", agentIds).forEach(id -> Names.require("agent ID", id));
+    InternalModel.requireAll("agentIds", agentIds).forEach(id -> Names.require("agent ID", id));
     return agents.roles(agentIds);
   }
 
@@ -389,7 +389,7 @@ public final class StoreAdmin {
   }
 
   private CleanupReport cleanup(CleanupOptions options, Optional<Duration> uncollected) {
-    Duration age = Arguments.require("options", options).olderThan();
+    Duration age = InternalModel.require("options", options).olderThan();
     return cleanup(options, uncollected, age.isZero() ? UnusedDeclaration.LISTED_AFTER : age)
         .report();
   }

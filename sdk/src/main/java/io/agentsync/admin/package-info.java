@@ -2,7 +2,7 @@
  * The operations behind {@code sync-diag}: inspecting, repairing and cleaning up a store.
  *
  * <p>{@link io.agentsync.admin.StoreAdmin} is the tool's entry point, which it gets from {@code
- * access.Internals}. To run agents and their commands, the tool uses {@link
+ * InternalAccess}. To run agents and their commands, the tool uses {@link
  * io.agentsync.admin.LocalAgents}, and the types of {@code internal.command}, {@code
  * internal.delivery} and {@code internal.rerun}. This package is exported only to the tool.
  * Applications reach these features through {@code AgentSynchronizer}, except for the verdict of

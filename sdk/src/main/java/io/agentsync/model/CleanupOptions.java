@@ -48,9 +48,10 @@ public record CleanupOptions(
    */
   public CleanupOptions {
     requireAge(olderThan);
-    NullChecks.require("staleAgents", staleAgents).ifPresent(CleanupOptions::requireAge);
-    NullChecks.require("historyOlderThan", historyOlderThan).ifPresent(CleanupOptions::requireAge);
-    states = Set.copyOf(NullChecks.requireAll("states", states));
+    InternalModel.require("staleAgents", staleAgents).ifPresent(CleanupOptions::requireAge);
+    InternalModel.require("historyOlderThan", historyOlderThan)
+        .ifPresent(CleanupOptions::requireAge);
+    states = Set.copyOf(InternalModel.requireAll("states", states));
     if (states.isEmpty()
         || states.contains(SyncState.READY)
         || states.contains(SyncState.SYNCING)) {
@@ -65,7 +66,7 @@ public record CleanupOptions(
    * @throws InvalidRequestException if the age is negative
    */
   public static Duration requireAge(Duration age) {
-    if (NullChecks.require("age", age).isNegative()) {
+    if (InternalModel.require("age", age).isNegative()) {
       throw new InvalidRequestException(
           "An age of %s is not valid. Use zero or more.".formatted(Durations.format(age)));
     }

@@ -157,7 +157,7 @@ public final class Gathered<T> {
    * fields seems to have been renamed, a warning is logged, and is among the {@link #warnings}.
    */
   public <U> Gathered<U> as(ResultType<U> type) {
-    ResultType<U> mapped = NullChecks.require("type", type).readBy(mapper);
+    ResultType<U> mapped = InternalModel.require("type", type).readBy(mapper);
     Gathered<U> converted = new Gathered<>(result, status, mapped, warnings, order, errorDetails);
     converted.doubt.ifPresent(it -> PayloadReader.get().warn(it));
     return converted;

@@ -29,7 +29,7 @@ public record Proposal(
     Names.require("sync point ID", syncId);
     run.ifPresent(name -> Names.require("run name", name));
     Names.require("agent ID", without);
-    NullChecks.require("reason", reason);
+    InternalModel.require("reason", reason);
     int length = reason.codePointCount(0, reason.length());
     if (length > LONGEST_REASON) {
       throw new InvalidRequestException(

@@ -49,7 +49,7 @@ public abstract class ResultType<T> {
 
   /** Returns the type that a class stands for. */
   public static <T> ResultType<T> of(Class<T> type) {
-    return new ResultType<T>(NullChecks.require("type", type), Optional.empty()) {};
+    return new ResultType<T>(InternalModel.require("type", type), Optional.empty()) {};
   }
 
   /** Returns the same type, whose results a mapper reads. */

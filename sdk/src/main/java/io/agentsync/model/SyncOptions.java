@@ -3,7 +3,6 @@ package io.agentsync.model;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The options for one call to a sync point. Instances are immutable and thread-safe. Each option is
@@ -21,9 +20,6 @@ public final class SyncOptions {
    * seconds.
    */
   public static final Duration DEFAULT_LOSS_GRACE = Duration.ofSeconds(15);
-
-  /** Keeps deadlines far from overflowing the monotonic clock's nanoseconds. */
-  private static final Duration LONGEST_TIMEOUT = Duration.ofDays(3650);
 
   private static final SyncOptions NONE = builder().build();
 
@@ -61,19 +57,6 @@ public final class SyncOptions {
   /** Returns a new builder with the default options. */
   public static Builder builder() {
     return new Builder();
-  }
-
-  /** The rule for every timeout, which other packages apply through {@code access.Timeouts}. */
-  static Duration requireTimeout(String what, @Nullable Duration timeout) {
-    if (timeout == null) {
-      throw new InvalidRequestException(what + " must not be null.");
-    }
-    if (timeout.compareTo(Duration.ofMillis(1)) < 0 || timeout.compareTo(LONGEST_TIMEOUT) > 0) {
-      throw new InvalidRequestException(
-          "%s of %s is out of range. Use at least 1ms and at most 3650d (10 years)."
-              .formatted(what, Durations.format(timeout)));
-    }
-    return Duration.ofMillis(timeout.toMillis());
   }
 
   /** Returns the timeout, or empty if the default applies. */
@@ -171,7 +154,7 @@ public final class SyncOptions {
      *     10 years
      */
     public Builder timeout(Duration value) {
-      this.timeout = Optional.of(requireTimeout("A timeout", value));
+      this.timeout = Optional.of(InternalModel.requireTimeout(value));
       return this;
     }
 
@@ -259,13 +242,13 @@ public final class SyncOptions {
       this.payload =
           status == ArrivalStatus.FAILED
               ? Optional.ofNullable(value)
-              : Optional.of(NullChecks.require("payload", value));
+              : Optional.of(InternalModel.require("payload", value));
       return this;
     }
 
     /** Reports how the agent's own work went. The default is {@link ArrivalStatus#OK}. */
     public Builder status(ArrivalStatus value) {
-      this.status = NullChecks.require("status", value);
+      this.status = InternalModel.require("status", value);
       return this;
     }
 
@@ -278,7 +261,7 @@ public final class SyncOptions {
      * @throws InvalidRequestException if the duration is negative
      */
     public Builder lossGrace(Duration value) {
-      if (NullChecks.require("lossGrace", value).isNegative()) {
+      if (InternalModel.require("lossGrace", value).isNegative()) {
         throw new InvalidRequestException(
             "A loss grace period of %s is not valid. Use zero or more."
                 .formatted(Durations.format(value)));

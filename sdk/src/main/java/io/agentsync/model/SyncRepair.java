@@ -73,13 +73,13 @@ public sealed interface SyncRepair {
      *     10 years
      */
     public Extend {
-      by = SyncOptions.requireTimeout("An extension", by);
+      by = InternalModel.requireTimeout("An extension", by);
       reason = said(reason);
     }
   }
 
   private static Optional<String> said(Optional<String> reason) {
-    return NullChecks.require("reason", reason)
+    return InternalModel.require("reason", reason)
         .map(String::strip)
         .filter(text -> !text.isEmpty())
         .map(FreeText::reason);

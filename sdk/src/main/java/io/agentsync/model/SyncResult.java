@@ -116,8 +116,8 @@ public record SyncResult(
    *     an {@code int}, or if it was sent as a subclass and would be read as its base class
    */
   public <T> Optional<T> payload(String agent, Class<T> type) {
-    NullChecks.require("type", type);
-    Object payload = Payloads.exact(payloads).get(NullChecks.require("agent", agent));
+    InternalModel.require("type", type);
+    Object payload = Payloads.exact(payloads).get(InternalModel.require("agent", agent));
     if (payload == null) {
       return Optional.empty();
     }

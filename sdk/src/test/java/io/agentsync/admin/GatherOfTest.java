@@ -3,7 +3,7 @@ package io.agentsync.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.report.WaitStatus;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ class GatherOfTest {
     sync.meet("plain", "a", Set.of("a"));
     sync.inRun("job").gathers().deliver("plain", "w2", "second");
 
-    List<WaitStatus> all = Internals.admin(sync).reports().survey().points();
+    List<WaitStatus> all = InternalAccess.admin(sync).reports().survey().points();
 
     assertThat(all).hasSize(3);
     assertThat(all.stream().flatMap(it -> it.gather().stream()))
@@ -50,7 +50,7 @@ class GatherOfTest {
 
   @Test
   void aReportKeepsTheGatherAsItWasRead() {
-    WaitStatus read = Internals.admin(sync).reports().diagnoseAll().diagnoses().get(0).point();
+    WaitStatus read = InternalAccess.admin(sync).reports().diagnoseAll().diagnoses().get(0).point();
     sync.gathers().deliver("findings", "w2", "second");
     sync.diagnoseAll();
 
@@ -68,13 +68,14 @@ class GatherOfTest {
           }
         });
     Map<String, byte[]> saved = new HashMap<>();
-    Internals.admin(sync).saveSurveys(name -> new byte[0], saved::put);
+    InternalAccess.admin(sync).saveSurveys(name -> new byte[0], saved::put);
     sync.survey();
     assertThat(saved).isNotEmpty();
 
     try (AgentSynchronizer next = AgentSynchronizer.open(store)) {
-      Internals.admin(next).saveSurveys(saved::get, saved::put);
-      assertThat(Internals.admin(next).reports().survey().points().get(0).gather()).isPresent();
+      InternalAccess.admin(next).saveSurveys(saved::get, saved::put);
+      assertThat(InternalAccess.admin(next).reports().survey().points().get(0).gather())
+          .isPresent();
     }
   }
 }

@@ -3,7 +3,7 @@ package io.agentsync.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.internal.machine.Machine;
 import io.agentsync.internal.machine.SystemTime;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ class LocalHolderTest {
   @Test
   void anUnregisteredAgentHasNoHolder() {
     try (AgentSynchronizer sync = AgentSynchronizer.open(store)) {
-      assertThat(Internals.admin(sync).localAgents().localHolderPid("a")).isEmpty();
+      assertThat(InternalAccess.admin(sync).localAgents().localHolderPid("a")).isEmpty();
     }
   }
 
@@ -44,7 +44,7 @@ class LocalHolderTest {
                 })
                 .build()) {
       registerDeadCommand();
-      LocalAgents agents = Internals.admin(reader).localAgents();
+      LocalAgents agents = InternalAccess.admin(reader).localAgents();
       isDue.set(true);
 
       assertThat(agents.localHolderPid("a")).contains(Machine.pid());

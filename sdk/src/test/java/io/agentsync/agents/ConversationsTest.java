@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SynchronizedAgentRegistry;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
@@ -56,7 +56,7 @@ class ConversationsTest {
   }
 
   private AgentInfo register(String conversation) {
-    return Internals.admin(synchronizer)
+    return InternalAccess.admin(synchronizer)
         .localAgents()
         .registerConversation("api", Optional.of(conversation), "codex", client.toHandle());
   }
@@ -111,7 +111,7 @@ class ConversationsTest {
     client.destroyForcibly().waitFor();
     synchronizer.arrive("p", "web", Set.of("api"), SyncOptions.builder().build());
 
-    assertThat(Internals.admin(synchronizer).diagnoseAll().causes())
+    assertThat(InternalAccess.admin(synchronizer).diagnoseAll().causes())
         .extracting(Cause::kind)
         .containsExactly(CauseKind.LEFT);
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Contexts;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.internal.agent.Leases;
 import io.agentsync.internal.follow.ActivityJournals;
 import io.agentsync.internal.follow.JobJournals;
@@ -51,20 +51,20 @@ class JobRegistryTest {
   void twoJobsAndARunEachHaveTheirOwnWriter() {
     List<Scope> scopes = List.of(JOB, Scope.ofJob("y"), Scope.ofRun(JOB.run()));
     scopes.forEach(
-        scope -> Internals.in(sync, scope).agent("writer").role(scope.toString()).join());
+        scope -> InternalAccess.in(sync, scope).agent("writer").role(scope.toString()).join());
 
     assertThat(scopes)
         .allSatisfy(scope ->
-            assertThat(Internals.in(sync, scope).registry().agents())
+            assertThat(InternalAccess.in(sync, scope).registry().agents())
                 .extracting(AgentInfo::role)
                 .containsExactly(scope.toString()));
   }
 
   @Test
   void aConflictNamesTheJobAndTheShortName() {
-    Internals.in(sync, JOB).agent("writer").join();
+    InternalAccess.in(sync, JOB).agent("writer").join();
 
-    assertThatThrownBy(() -> Internals.in(sync, JOB).agent("writer").join())
+    assertThatThrownBy(() -> InternalAccess.in(sync, JOB).agent("writer").join())
         .hasMessageStartingWith("Agent \"writer\" in job x of ");
   }
 
@@ -95,8 +95,8 @@ class JobRegistryTest {
 
   @Test
   void aRefusedGroupLeavesItsOtherNamesFree() {
-    Leases leases = new Leases(Contexts.of(Internals.in(sync, JOB)));
-    Internals.in(sync, JOB).agent("b").join();
+    Leases leases = new Leases(Contexts.of(InternalAccess.in(sync, JOB)));
+    InternalAccess.in(sync, JOB).agent("b").join();
 
     assertThatThrownBy(() -> leases.leaseAll(new TreeMap<>(Map.of("a", PLAIN, "b", PLAIN))))
         .isInstanceOf(AgentConflictException.class);
@@ -108,7 +108,8 @@ class JobRegistryTest {
     register(JOB);
     register(Scope.NONE);
 
-    Internals.in(sync, JOB).arrive("p", "writer", Set.of("writer", "other"), SyncOptions.none());
+    InternalAccess.in(sync, JOB)
+        .arrive("p", "writer", Set.of("writer", "other"), SyncOptions.none());
 
     try (JournalStore store = store()) {
       assertThat(List.of(JOB, Scope.NONE))
@@ -121,11 +122,11 @@ class JobRegistryTest {
   void aJobDoesNotInheritTheOutcomesOfTheRunWithItsName() throws Exception {
     sync.inRun("x").meet("p", "a", Set.of("a"));
 
-    assertThat(Internals.in(sync, JOB).meet("p", "a", Set.of("a")).generation()).isOne();
+    assertThat(InternalAccess.in(sync, JOB).meet("p", "a", Set.of("a")).generation()).isOne();
   }
 
   private AgentInfo register(Scope scope) {
-    return Internals.in(sync, scope).registry().registerAgent("writer", "", List.of());
+    return InternalAccess.in(sync, scope).registry().registerAgent("writer", "", List.of());
   }
 
   private void dieAndDeleteTheSession() {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SynchronizedAgentRegistry;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
@@ -90,7 +90,7 @@ class RegistryTest {
           .hasMessageContaining("b.jsonl");
     }
     try (AgentSynchronizer sync = AgentSynchronizer.open(directory)) {
-      RegistrySurvey found = Internals.admin(sync).agents();
+      RegistrySurvey found = InternalAccess.admin(sync).agents();
       assertThat(found.agents()).extracting(AgentInfo::agentId).contains("a", "b");
       assertThat(found.problems()).hasSize(1);
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.InvalidRequestException;
@@ -70,7 +70,7 @@ class ArrivalsThatStayTest {
     arrive("a", 0);
     arrive("b", 0);
     try (AgentSynchronizer sync = AgentSynchronizer.open(directory)) {
-      Internals.admin(sync).cleanup(CleanupOptions.COMPLETED);
+      InternalAccess.admin(sync).cleanup(CleanupOptions.COMPLETED);
     }
 
     SyncStatus again = arrive("a", 0);
@@ -124,8 +124,8 @@ class ArrivalsThatStayTest {
     arrive("b", 0);
     arrive("a", 1);
     try (AgentSynchronizer sync = AgentSynchronizer.open(directory)) {
-      assertThatThrownBy(
-              () -> Internals.admin(sync).repair("p", 1, new SyncRepair.Force(Optional.empty())))
+      assertThatThrownBy(() ->
+              InternalAccess.admin(sync).repair("p", 1, new SyncRepair.Force(Optional.empty())))
           .isInstanceOf(AgentSyncException.class)
           .hasMessageContaining("generation 1");
       assertThat(sync.getSyncStatus("p").open()).isTrue();

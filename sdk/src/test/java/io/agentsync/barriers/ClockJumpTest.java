@@ -5,7 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.SyncOptions;
@@ -100,7 +100,7 @@ class ClockJumpTest {
     machines.jump(minutes(jump));
 
     machines.pass(minutes(4));
-    Internals.admin(process).refreshServerClock();
+    InternalAccess.admin(process).refreshServerClock();
     process.cleanup(CleanupOptions.COMPLETED);
     assertThat(process.getSyncStatus("p").state()).isEqualTo(SyncState.SYNCING);
 
@@ -176,7 +176,7 @@ class ClockJumpTest {
     machines.jump(minutes(jump));
     machines.pass(minutes(1));
     first.process().meet("p", "a", TEAM, ALONE);
-    Internals.admin(b).refreshServerClock();
+    InternalAccess.admin(b).refreshServerClock();
 
     assertThat(b.meet("p", "b", TEAM, ALONE).late()).isTrue();
   }
@@ -188,7 +188,7 @@ class ClockJumpTest {
     machines.pass(minutes(1));
     first.process().meet("p", "a", TEAM, ALONE);
     machines.jump(HOUR);
-    Internals.admin(b).refreshServerClock();
+    InternalAccess.admin(b).refreshServerClock();
 
     assertThat(b.meet("p", "b", TEAM, ALONE).late()).isTrue();
   }

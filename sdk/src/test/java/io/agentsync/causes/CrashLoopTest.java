@@ -3,7 +3,7 @@ package io.agentsync.causes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.ErrorDetail;
@@ -134,7 +134,7 @@ class CrashLoopTest extends BlameTestBase {
     arrive(0, "lead", "worker");
     for (int i = 0; i < 2; i++) {
       kill(1);
-      Internals.admin(sync).localAgents().recordStop("worker", code, ErrorDetail.NONE);
+      InternalAccess.admin(sync).localAgents().recordStop("worker", code, ErrorDetail.NONE);
     }
     startWorker();
 

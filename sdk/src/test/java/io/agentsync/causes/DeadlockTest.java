@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Finding;
@@ -58,7 +58,7 @@ class DeadlockTest {
     assertThat(atP.evidence()).endsWith("a is waiting at p for b; b is waiting at q for a");
     assertThat(atP.remedy()).contains(" excuse 'p#1' b");
     assertThat(atQ).isEqualTo(atP);
-    assertThat(Internals.admin(synchronizer).diagnoseAll().causes())
+    assertThat(InternalAccess.admin(synchronizer).diagnoseAll().causes())
         .extracting(Cause::kind, Cause::agents, Cause::syncIds)
         .containsExactly(tuple(CauseKind.DEADLOCK, Set.of("a", "b"), Set.of("p", "q")));
 
@@ -87,7 +87,7 @@ class DeadlockTest {
             assertThat(finding.severity()).isEqualTo(Severity.INFO);
           });
     }
-    assertThat(Internals.admin(synchronizer).survey().causes())
+    assertThat(InternalAccess.admin(synchronizer).survey().causes())
         .singleElement()
         .satisfies(cause -> {
           assertThat(cause.kind()).isEqualTo(CauseKind.NEVER_STARTED);
@@ -123,7 +123,7 @@ class DeadlockTest {
       CompletableFuture<?> b = other.joinOrCreateSyncPoint("q", "b", AB, LONG);
       assertThat(CompletableFuture.anyOf(a, b)).isNotDone();
 
-      assertThat(Internals.admin(synchronizer).diagnoseAll().syncPoints())
+      assertThat(InternalAccess.admin(synchronizer).diagnoseAll().syncPoints())
           .hasSize(2)
           .allSatisfy(diagnosis ->
               assertThat(diagnosis.findings())

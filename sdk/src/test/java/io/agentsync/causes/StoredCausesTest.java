@@ -3,7 +3,7 @@ package io.agentsync.causes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
@@ -132,7 +132,7 @@ class StoredCausesTest {
   void sp21_whileAgentsWait_anUrgentCauseIsToldOnce() {
     List<Cause> told = new CopyOnWriteArrayList<>();
     CompletableFuture<SyncResult> result = waitForB();
-    Internals.admin(sync)
+    InternalAccess.admin(sync)
         .localAgents()
         .tellingCauses(
             "p",
@@ -163,7 +163,7 @@ class StoredCausesTest {
     List<CauseKind> told = new CopyOnWriteArrayList<>();
 
     var _ = sync.joinOrCreateSyncPoint("old", "c", Set.of("a"), Duration.ofDays(30));
-    Internals.admin(sync)
+    InternalAccess.admin(sync)
         .localAgents()
         .tellingCauses(
             "p",
@@ -227,7 +227,7 @@ class StoredCausesTest {
 
   private List<Cause> listenFor(int count) {
     List<Cause> told = new CopyOnWriteArrayList<>();
-    return Internals.admin(sync)
+    return InternalAccess.admin(sync)
         .localAgents()
         .tellingCauses(
             "p",

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Contexts;
+import io.agentsync.InternalAccess;
 import io.agentsync.SynchronizedAgent;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.view.SyncSpaces;
@@ -104,7 +104,8 @@ class BoundedStoreTest {
       leave(
           scope.apply("half-met"), it -> it.arrive("p", "a", Set.of("a", "b"), SyncOptions.none()));
     }
-    leave(Scope.ofJob("canceled"), it -> Internals.admin(it).job().cancelOwn(Optional.empty()));
+    leave(
+        Scope.ofJob("canceled"), it -> InternalAccess.admin(it).job().cancelOwn(Optional.empty()));
     store.fail("failed");
 
     for (int night = 0; night < 3; night++) {

@@ -3,7 +3,7 @@ package io.agentsync.cleanup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.view.RemoteStore;
 import io.agentsync.journal.JournalName;
@@ -122,7 +122,7 @@ class JobCleanupCostTest {
   void theProgressCountsJobsAndEndsAtItsTotal() {
     List<String> updates = new ArrayList<>();
     AgentSynchronizer process = jobs.outside();
-    Internals.admin(process)
+    InternalAccess.admin(process)
         .onProgress((what, done, total) -> updates.add(what + " " + done + "/" + total));
     process.cleanup(EVERYTHING);
 

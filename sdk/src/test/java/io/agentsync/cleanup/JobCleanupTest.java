@@ -8,7 +8,7 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.Contexts;
 import io.agentsync.Gathering;
 import io.agentsync.Gathers;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalStore.Life;
@@ -524,7 +524,7 @@ class JobCleanupTest {
 
   private static void cancelWithOpenGather(JobProcesses store, String job) {
     try (AgentSynchronizer process = store.in(job)) {
-      Internals.admin(process).job().cancelOwn(Optional.empty());
+      InternalAccess.admin(process).job().cancelOwn(Optional.empty());
       process.gathers().deliver("late", "a", "A");
     }
   }

@@ -3,10 +3,10 @@ package io.agentsync.cleanup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.Reports;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.Durability;
 import io.agentsync.model.GatherFailedException;
@@ -145,7 +145,7 @@ class NightlyYearTest {
             .durability(Durability.PROCESS)
             .time(jobs.time)
             .build()) {
-      problems.addAll(Internals.admin(process).cleanup(CRONTAB, WEEK).problems());
+      problems.addAll(InternalAccess.admin(process).cleanup(CRONTAB, WEEK).problems());
     }
   }
 
@@ -225,7 +225,7 @@ class NightlyYearTest {
 
   private void checkHealth(ReadCounts reads) {
     try (AgentSynchronizer process = counted(reads)) {
-      Reports reports = Internals.admin(process).reports().inOnePass();
+      Reports reports = InternalAccess.admin(process).reports().inOnePass();
 
       HealthCheck check = HealthCheck.usual(jobs.time.now().wall());
       if (!reports.diagnoseAll(check).tally().healthy()) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.Agent;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.HealthCheck;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.model.Finding;
 import io.agentsync.model.report.StoreReport;
 import java.io.IOException;
@@ -25,7 +25,7 @@ class BatchAdviceTest extends SyncJobTestBase {
   }
 
   private List<String> remedies() {
-    return Internals.admin(job.synchronizer())
+    return InternalAccess.admin(job.synchronizer())
         .reports()
         .diagnose("g")
         .toSyncDiagnosis(Optional.empty())
@@ -53,7 +53,7 @@ class BatchAdviceTest extends SyncJobTestBase {
   void theHealthCheckGivesTheSameAdvice() throws Exception {
     var _ = fanOut(BatchAdviceTest::refused).awaitOutcome();
     StoreReport found =
-        Internals.admin(job.synchronizer())
+        InternalAccess.admin(job.synchronizer())
             .reports()
             .diagnoseAll(HealthCheck.usual(time.now().wall()));
 

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Contexts;
+import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
 import io.agentsync.admin.HealthReports;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.GatherStatus;
 import java.time.Duration;
@@ -79,7 +79,7 @@ class DrainTest {
   }
 
   private void drainWhileTheCallIsRunning() throws Exception {
-    Future<?> drain = callers.submit(Internals.admin(sync).localAgents()::drainWorkers);
+    Future<?> drain = callers.submit(InternalAccess.admin(sync).localAgents()::drainWorkers);
     while (!Contexts.of(sync).handle().workers().isDraining()) {
       Thread.sleep(1);
     }
@@ -110,7 +110,7 @@ class DrainTest {
 
     assertThatThrownBy(caller::get).hasCauseInstanceOf(AgentSyncException.class);
     assertThat(status("g").failures()).isEmpty();
-    assertThat(HealthReports.details(Internals.admin(observer), HOUR).failures()).isEmpty();
+    assertThat(HealthReports.details(InternalAccess.admin(observer), HOUR).failures()).isEmpty();
   }
 
   @Test
@@ -136,7 +136,7 @@ class DrainTest {
   void job11_afterADrain_noWorkStarts() throws Exception {
     SyncJob job = sync.job("j");
     job.resume(lead -> "opens the session");
-    Internals.admin(sync).localAgents().drainWorkers();
+    InternalAccess.admin(sync).localAgents().drainWorkers();
 
     assertThatThrownBy(() -> job.resume(lead -> ran.add("block")))
         .hasMessageContaining("shutting down");
@@ -152,7 +152,7 @@ class DrainTest {
     sync = withGrace(Duration.ofMillis(1));
     Future<?> caller = inBackground(this::fanOut);
 
-    Internals.admin(sync).localAgents().drainWorkers();
+    InternalAccess.admin(sync).localAgents().drainWorkers();
 
     assertThatThrownBy(caller::get).hasMessageContaining("shutting down");
     assertThat(status("g").failures()).isEmpty();

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.FanOut;
+import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.internal.job.FanOutLimits;
 import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Gathered;
@@ -172,7 +172,7 @@ class FanOutTest extends SyncJobTestBase {
     assertThatThrownBy(fanOut(this::echo).atLeast(4)::await)
         .isInstanceOf(InvalidRequestException.class);
 
-    assertThat(Internals.admin(job.synchronizer()).job().exists()).isFalse();
+    assertThat(InternalAccess.admin(job.synchronizer()).job().exists()).isFalse();
   }
 
   @Test

@@ -7,8 +7,8 @@ import io.agentsync.Agent;
 import io.agentsync.Contexts;
 import io.agentsync.Gathering;
 import io.agentsync.Gathers;
+import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.model.ThreadEvidence;
@@ -173,7 +173,10 @@ class JobAdviceTest extends SyncJobTestBase {
     reopenFindingsAfterTheSummary();
     List<String> notes = new ArrayList<>();
 
-    Internals.admin(job.synchronizer()).localAgents().courier("findings", "a", notes::add).start();
+    InternalAccess.admin(job.synchronizer())
+        .localAgents()
+        .courier("findings", "a", notes::add)
+        .start();
 
     assertThat(notes).isEmpty();
   }
@@ -209,7 +212,7 @@ class JobAdviceTest extends SyncJobTestBase {
     job.synchronizer().registry().deregisterAgent("a");
     time.advance(Duration.ofSeconds(20));
 
-    assertThat(Internals.admin(job.synchronizer()).diagnose("g").causes().get(0).remedies())
+    assertThat(InternalAccess.admin(job.synchronizer()).diagnose("g").causes().get(0).remedies())
         .singleElement()
         .asString()
         .contains("nothing needs repair");
@@ -242,7 +245,7 @@ class JobAdviceTest extends SyncJobTestBase {
     time.advance(Duration.ofSeconds(1));
     job.synchronizer().registry().deregisterAgent("a");
 
-    assertThat(Internals.admin(job.synchronizer()).diagnose("g").causes().get(0).remedies())
+    assertThat(InternalAccess.admin(job.synchronizer()).diagnose("g").causes().get(0).remedies())
         .singleElement()
         .asString()
         .contains("a may have been stuck");

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathers;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.JobAdmin;
 import io.agentsync.admin.StoreAdmin;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.internal.delivery.Courier;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.syncpoint.JobRecord;
@@ -180,7 +180,8 @@ class JobCancelingTest {
   @Test
   void theFirstCancellationCounts() throws Exception {
     CancelReport first = cancel();
-    CancelReport second = Internals.admin(jobs.in("j")).job().cancel(Optional.of("again"), false);
+    CancelReport second =
+        InternalAccess.admin(jobs.in("j")).job().cancel(Optional.of("again"), false);
 
     assertThat(first.alreadyCanceled()).isFalse();
     assertThat(second.alreadyCanceled()).isTrue();
@@ -200,7 +201,8 @@ class JobCancelingTest {
 
   @Test
   void cancelingAnUnknownJobCreatesNoStore() throws Exception {
-    assertThatThrownBy(() -> Internals.admin(jobs.in("j")).job().cancel(Optional.empty(), false))
+    assertThatThrownBy(
+            () -> InternalAccess.admin(jobs.in("j")).job().cancel(Optional.empty(), false))
         .isInstanceOf(InvalidRequestException.class)
         .hasMessageContaining("no job \"j\"");
     assertThat(directory).isEmptyDirectory();
@@ -211,14 +213,14 @@ class JobCancelingTest {
     jobs.in("j").gathers().start("g", "a");
     var before = jobs.files();
 
-    assertThat(Internals.admin(jobs.in("j")).job().cancel(Optional.empty(), true).ended())
+    assertThat(InternalAccess.admin(jobs.in("j")).job().cancel(Optional.empty(), true).ended())
         .hasSize(1);
     assertThat(jobs.files()).isEqualTo(before);
   }
 
   @Test
   void aWatcherKnowsOfACancellationInItsProcessImmediately() throws Exception {
-    JobAdmin job = Internals.admin(jobs.in("j")).job();
+    JobAdmin job = InternalAccess.admin(jobs.in("j")).job();
     StopWatcher watcher = job.watch(Optional.of("g"), stop -> {});
     job.cancelOwn(Optional.empty());
 
@@ -228,8 +230,8 @@ class JobCancelingTest {
   @Test
   void onlyTheWatchersOfAGatherAreToldOfItsEnd() throws Exception {
     AgentSynchronizer process = jobs.in("j");
-    StopWatcher ofGather = Internals.admin(process).job().watch(Optional.of("g"), stop -> {});
-    StopWatcher ofJob = Internals.admin(process).job().watch(Optional.empty(), stop -> {});
+    StopWatcher ofGather = InternalAccess.admin(process).job().watch(Optional.of("g"), stop -> {});
+    StopWatcher ofJob = InternalAccess.admin(process).job().watch(Optional.empty(), stop -> {});
     process.gathers().deliver("g", "a", "A");
     lead(process).quorum(1).await();
 
@@ -242,7 +244,8 @@ class JobCancelingTest {
   void aWatcherFindsTheEndOfAGatherInAnotherProcess(int resultLength) throws Exception {
     AgentSynchronizer worker = jobs.in("j");
     CompletableFuture<Stop> told = new CompletableFuture<>();
-    StopWatcher watcher = Internals.admin(worker).job().watch(Optional.of("g"), told::complete);
+    StopWatcher watcher =
+        InternalAccess.admin(worker).job().watch(Optional.of("g"), told::complete);
     jobs.in("j").gathers().deliver("g", "a", "A".repeat(resultLength));
     JobProcesses.poll(worker);
     assertThat(watcher.stop()).isEmpty();
@@ -256,7 +259,7 @@ class JobCancelingTest {
   void anOutageStopsNoWorker() throws Exception {
     AtomicBoolean down = new AtomicBoolean();
     AgentSynchronizer worker = jobs.in("j", call -> failIf(down.get()));
-    StopWatcher watcher = Internals.admin(worker).job().watch(Optional.of("g"), stop -> {});
+    StopWatcher watcher = InternalAccess.admin(worker).job().watch(Optional.of("g"), stop -> {});
     down.set(true);
     JobProcesses.poll(worker);
     down.set(false);
@@ -270,7 +273,7 @@ class JobCancelingTest {
   @Test
   void workersThatStartTogetherShareOneAppend() throws Exception {
     List<String> calls = new CopyOnWriteArrayList<>();
-    StoreAdmin admin = Internals.admin(jobs.in("j", calls::add));
+    StoreAdmin admin = InternalAccess.admin(jobs.in("j", calls::add));
     List<Courier> couriers =
         IntStream.range(0, 50)
             .mapToObj(i -> admin.localAgents().courier("g", "w" + i, note -> {}))
@@ -283,7 +286,7 @@ class JobCancelingTest {
   }
 
   private CancelReport cancel() {
-    return Internals.admin(jobs.in("j")).job().cancelOwn(Optional.of("not needed"));
+    return InternalAccess.admin(jobs.in("j")).job().cancelOwn(Optional.of("not needed"));
   }
 
   private static void failIf(boolean down) {

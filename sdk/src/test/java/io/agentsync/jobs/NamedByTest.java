@@ -3,7 +3,7 @@ package io.agentsync.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.FanOut;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.model.Gathered;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -39,7 +39,12 @@ class NamedByTest extends SyncJobTestBase {
   void theWholeNameIsStoredForDisplay() throws Exception {
     byTitle(new Chapter("第一章", "hello"));
 
-    assertThat(Internals.admin(job.synchronizer()).stage("g").orElseThrow().displayNames().values())
+    assertThat(
+            InternalAccess.admin(job.synchronizer())
+                .stage("g")
+                .orElseThrow()
+                .displayNames()
+                .values())
         .containsExactly("第一章");
   }
 
@@ -83,7 +88,12 @@ class NamedByTest extends SyncJobTestBase {
   void aSecretDoesNotReachTheStoredName() throws Exception {
     byTitle(new Chapter("https://me:hunter2@a.b", ""));
 
-    assertThat(Internals.admin(job.synchronizer()).stage("g").orElseThrow().displayNames().values())
+    assertThat(
+            InternalAccess.admin(job.synchronizer())
+                .stage("g")
+                .orElseThrow()
+                .displayNames()
+                .values())
         .containsExactly("https://me:***@a.b");
   }
 

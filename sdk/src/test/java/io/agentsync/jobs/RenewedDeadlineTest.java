@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.Agent;
 import io.agentsync.Contexts;
 import io.agentsync.Gathers;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.Reports;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.internal.lead.GatherLead;
 import io.agentsync.model.Finding;
 import io.agentsync.model.Gathered;
@@ -53,11 +53,11 @@ class RenewedDeadlineTest extends SyncJobTestBase {
   }
 
   private Reports reports() {
-    return Internals.admin(job.synchronizer()).reports();
+    return InternalAccess.admin(job.synchronizer()).reports();
   }
 
   private List<StoryLine> extensions() {
-    return Internals.admin(job.synchronizer()).story("g").lines().stream()
+    return InternalAccess.admin(job.synchronizer()).story("g").lines().stream()
         .filter(it -> it.what().equals("extend"))
         .toList();
   }

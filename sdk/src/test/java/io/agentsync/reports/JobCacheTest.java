@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.Reports;
 import io.agentsync.admin.StoreAdmin;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -105,7 +105,7 @@ class JobCacheTest {
                 throw e.getCause();
               }
             });
-    return Internals.admin(jobs.open((JournalStore) recorder, Scope.NONE, call -> {}));
+    return InternalAccess.admin(jobs.open((JournalStore) recorder, Scope.NONE, call -> {}));
   }
 
   private void note(String method, Object[] arguments) {
@@ -221,7 +221,7 @@ class JobCacheTest {
     Instant since = jobs.time.now().wall();
     failAndSucceed(0);
     if (cleanedUp) {
-      Internals.admin(jobs.outside()).cleanup(CleanupOptions.COMPLETED);
+      InternalAccess.admin(jobs.outside()).cleanup(CleanupOptions.COMPLETED);
       assertThat(directory.resolve("jobs/poll.jsonl")).doesNotExist();
     }
 
@@ -313,7 +313,7 @@ class JobCacheTest {
     StoreAdmin admin = newProcess();
     outcomes(admin);
 
-    Internals.admin(jobs.in("failed")).job().cancel(Optional.empty(), false);
+    InternalAccess.admin(jobs.in("failed")).job().cancel(Optional.empty(), false);
 
     assertThat(outcomes(admin)).containsEntry("failed", JobOutcome.CANCELED);
   }
@@ -374,14 +374,14 @@ class JobCacheTest {
     private List<Object> reportsOfNextProcess() {
       try (AgentSynchronizer process =
           AgentSynchronizer.builder().store(directory).time(jobs.time).build()) {
-        Internals.admin(process)
+        InternalAccess.admin(process)
             .saveSurveys(
                 name -> saved.getOrDefault(name, new byte[0]),
                 (name, bytes) -> {
                   saves++;
                   saved.put(name, bytes);
                 });
-        return allReports(Internals.admin(process));
+        return allReports(InternalAccess.admin(process));
       }
     }
 

@@ -3,7 +3,7 @@ package io.agentsync.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncStatus;
@@ -44,7 +44,7 @@ class RepeatedSurveyTest {
   }
 
   private StoreSurvey survey() {
-    return Internals.admin(watching).survey();
+    return InternalAccess.admin(watching).survey();
   }
 
   @Test

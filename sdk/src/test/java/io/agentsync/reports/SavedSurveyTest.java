@@ -3,7 +3,7 @@ package io.agentsync.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
@@ -79,14 +79,15 @@ class SavedSurveyTest {
   /** Surveys the store as the next process does. */
   private StoreSurvey survey() {
     try (AgentSynchronizer next = watcher()) {
-      Internals.admin(next).saveSurveys(name -> saved.getOrDefault(name, new byte[0]), saved::put);
-      return Internals.admin(next).survey();
+      InternalAccess.admin(next)
+          .saveSurveys(name -> saved.getOrDefault(name, new byte[0]), saved::put);
+      return InternalAccess.admin(next).survey();
     }
   }
 
   private void assertSurveyIsRight() {
     try (AgentSynchronizer reader = watcher()) {
-      StoreSurvey all = Internals.admin(reader).survey();
+      StoreSurvey all = InternalAccess.admin(reader).survey();
       assertThat(survey()).isEqualTo(all);
       assertThat(survey()).isEqualTo(all);
     }
@@ -132,7 +133,7 @@ class SavedSurveyTest {
         .filteredOn(point -> point.generation() > 1 || point.syncId().equals("new"))
         .extracting(SyncStatus::syncId)
         .containsExactly("new", "p1", "p2", "p4");
-    Internals.admin(working).cleanup(CleanupOptions.COMPLETED);
+    InternalAccess.admin(working).cleanup(CleanupOptions.COMPLETED);
     assertSurveyIsRight();
   }
 
@@ -154,10 +155,12 @@ class SavedSurveyTest {
   void aDiagnosisReadsEverything() {
     try (AgentSynchronizer reader = watcher();
         AgentSynchronizer next = watcher()) {
-      Internals.admin(next).saveSurveys(name -> saved.getOrDefault(name, new byte[0]), saved::put);
-      assertThat(Internals.admin(next).survey()).isEqualTo(Internals.admin(reader).survey());
-      assertThat(Internals.admin(next).diagnoseAll())
-          .isEqualTo(Internals.admin(reader).diagnoseAll());
+      InternalAccess.admin(next)
+          .saveSurveys(name -> saved.getOrDefault(name, new byte[0]), saved::put);
+      assertThat(InternalAccess.admin(next).survey())
+          .isEqualTo(InternalAccess.admin(reader).survey());
+      assertThat(InternalAccess.admin(next).diagnoseAll())
+          .isEqualTo(InternalAccess.admin(reader).diagnoseAll());
     }
   }
 

@@ -3,7 +3,7 @@ package io.agentsync.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.ExpectedSpec;
@@ -63,8 +63,8 @@ class StatisticsOfStoreTest {
   @Test
   void aMissingStoreHasNoStatisticsAndIsNotCreated() {
     try (AgentSynchronizer none = AgentSynchronizer.open(directory.resolve("none"))) {
-      assertThat(Internals.admin(none).statistics().total()).isZero();
-      assertThat(Internals.admin(none).statistics().problems()).isEmpty();
+      assertThat(InternalAccess.admin(none).statistics().total()).isZero();
+      assertThat(InternalAccess.admin(none).statistics().problems()).isEmpty();
     }
     assertThat(directory.resolve("none")).doesNotExist();
   }
@@ -75,7 +75,7 @@ class StatisticsOfStoreTest {
     complete("p");
     sync.joinOrCreateSyncPoint("q", "a", AB, SOON).join();
     sync.createSyncPoint("r", AB);
-    SyncStatistics before = Internals.admin(sync).statistics();
+    SyncStatistics before = InternalAccess.admin(sync).statistics();
     assertThat(before.in(SyncState.COMPLETED)).isEqualTo(2);
     assertThat(before.in(SyncState.ERROR)).isEqualTo(1);
     assertThat(before.in(SyncState.READY)).isEqualTo(1);
@@ -84,10 +84,10 @@ class StatisticsOfStoreTest {
     assertThat(before.store().journals()).isEqualTo(3);
     assertThat(before.store().removedJournals()).isZero();
 
-    Internals.admin(sync)
+    InternalAccess.admin(sync)
         .cleanup(
             new CleanupOptions(Duration.ZERO, Set.of(SyncState.COMPLETED, SyncState.ERROR), false));
-    SyncStatistics after = Internals.admin(sync).statistics();
+    SyncStatistics after = InternalAccess.admin(sync).statistics();
     assertThat(after.byState()).isEqualTo(before.byState());
     assertThat(after.waits()).isEqualTo(before.waits());
     assertThat(after.stragglers()).isEqualTo(before.stragglers());
@@ -98,17 +98,17 @@ class StatisticsOfStoreTest {
     assertThat(after.problems()).isEmpty();
 
     complete("p");
-    assertThat(Internals.admin(sync).statistics().in(SyncState.COMPLETED)).isEqualTo(3);
+    assertThat(InternalAccess.admin(sync).statistics().in(SyncState.COMPLETED)).isEqualTo(3);
   }
 
   @Test
   void j07_aClosedJournalThatIsNotArchivedYetCountsOnce() {
     write(Head.FIRST, arrival(), new Removed("x", 1, "a-1", true, at(9)));
-    assertThat(Internals.admin(sync).statistics().in(SyncState.COMPLETED)).isEqualTo(1);
+    assertThat(InternalAccess.admin(sync).statistics().in(SyncState.COMPLETED)).isEqualTo(1);
 
     completeAlone();
-    assertThat(Internals.admin(sync).statistics().in(SyncState.COMPLETED)).isEqualTo(2);
-    assertThat(Internals.admin(sync).statistics().store().removedJournals()).isEqualTo(1);
+    assertThat(InternalAccess.admin(sync).statistics().in(SyncState.COMPLETED)).isEqualTo(2);
+    assertThat(InternalAccess.admin(sync).statistics().store().removedJournals()).isEqualTo(1);
   }
 
   @Test
@@ -118,7 +118,7 @@ class StatisticsOfStoreTest {
     Files.copy(
         directory.resolve("history/syncpoints/p/1.jsonl"), directory.resolve("syncpoints/p.jsonl"));
 
-    assertThat(Internals.admin(sync).statistics().in(SyncState.COMPLETED)).isEqualTo(1);
+    assertThat(InternalAccess.admin(sync).statistics().in(SyncState.COMPLETED)).isEqualTo(1);
   }
 
   @Test
@@ -126,11 +126,11 @@ class StatisticsOfStoreTest {
     completeAlone();
     assertThat(sync.cleanupSyncPoint("p")).isTrue();
     write(Head.FIRST, arrival());
-    assertThat(Internals.admin(sync).statistics().in(SyncState.COMPLETED)).isEqualTo(1);
+    assertThat(InternalAccess.admin(sync).statistics().in(SyncState.COMPLETED)).isEqualTo(1);
 
     completeAlone();
-    assertThat(Internals.admin(sync).statistics().in(SyncState.COMPLETED)).isEqualTo(2);
-    assertThat(Internals.admin(sync).statistics().store().removedJournals()).isEqualTo(2);
+    assertThat(InternalAccess.admin(sync).statistics().in(SyncState.COMPLETED)).isEqualTo(2);
+    assertThat(InternalAccess.admin(sync).statistics().store().removedJournals()).isEqualTo(2);
   }
 
   @Test
@@ -142,8 +142,8 @@ class StatisticsOfStoreTest {
       journal.append(Stream.of(Head.FIRST, arrival()).map(SyncRecordCodec::encode).toList());
     }
 
-    assertThat(Internals.admin(sync).statistics().in(SyncState.COMPLETED)).isEqualTo(2);
-    assertThat(Internals.admin(sync).statistics().store().journals()).isEqualTo(2);
+    assertThat(InternalAccess.admin(sync).statistics().in(SyncState.COMPLETED)).isEqualTo(2);
+    assertThat(InternalAccess.admin(sync).statistics().store().journals()).isEqualTo(2);
   }
 
   @Test
@@ -157,7 +157,7 @@ class StatisticsOfStoreTest {
         StandardOpenOption.APPEND);
     Files.createDirectories(directory.resolve("syncpoints/broken.jsonl"));
 
-    SyncStatistics all = Internals.admin(sync).statistics();
+    SyncStatistics all = InternalAccess.admin(sync).statistics();
     assertThat(all.in(SyncState.COMPLETED)).isEqualTo(2);
     assertThat(all.problems())
         .extracting(problem -> directory.relativize(Path.of(problem.path())).toString())

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.Phases;
 import io.agentsync.SyncJob;
 import io.agentsync.admin.DefaultStore;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.JobStatus.Outcome;
 import io.agentsync.model.ManualTime;
@@ -55,7 +55,7 @@ class CompletedJobTest {
       variables.put(DefaultStore.VARIABLE, store);
     }
     opened.add(
-        Internals.workingDirectory(
+        InternalAccess.workingDirectory(
                 AgentSynchronizer.builder().environment(variables).time(time),
                 Files.createDirectories(projects.resolve(directory)))
             .build());

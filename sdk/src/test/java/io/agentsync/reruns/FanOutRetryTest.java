@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.Agent;
 import io.agentsync.FanOut;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.jobs.SyncJobTestBase;
 import java.time.Duration;
 import java.util.List;
@@ -102,7 +102,7 @@ class FanOutRetryTest extends SyncJobTestBase {
 
     job.reopen();
 
-    assertThat(Internals.admin(job.synchronizer()).job().exists()).isFalse();
+    assertThat(InternalAccess.admin(job.synchronizer()).job().exists()).isFalse();
   }
 
   private FanOut<String, String> withOtherInputs() {

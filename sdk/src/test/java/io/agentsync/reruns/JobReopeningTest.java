@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.JobAdmin;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.SyncOutcome;
@@ -167,7 +167,7 @@ class JobReopeningTest {
   }
 
   private JobAdmin admin() {
-    return Internals.admin(jobs.in("j")).job();
+    return InternalAccess.admin(jobs.in("j")).job();
   }
 
   private ReopenReport.Item reopen() {

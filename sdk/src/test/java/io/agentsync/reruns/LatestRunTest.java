@@ -3,8 +3,8 @@ package io.agentsync.reruns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.model.report.JobStory;
 import io.agentsync.model.report.JobSummary;
 import io.agentsync.model.text.Scope;
@@ -39,7 +39,7 @@ class LatestRunTest {
     run("j", 5);
     run("j", 3);
 
-    JobSummary job = Internals.admin(jobs.outside()).jobs().since(Instant.MIN).jobs().get(0);
+    JobSummary job = InternalAccess.admin(jobs.outside()).jobs().since(Instant.MIN).jobs().get(0);
 
     assertThat(job.latestDuration(Instant.MAX)).hasSeconds(3);
     assertThat(job.duration(Instant.MAX)).isEqualTo(PAUSE.plusSeconds(8));
@@ -65,7 +65,7 @@ class LatestRunTest {
   }
 
   private JobStory story(String job) {
-    return Internals.admin(jobs.outside()).jobs().read(Scope.ofJob(job));
+    return InternalAccess.admin(jobs.outside()).jobs().read(Scope.ofJob(job));
   }
 
   private void run(String id, int seconds) throws InterruptedException {

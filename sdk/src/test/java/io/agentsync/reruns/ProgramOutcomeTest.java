@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.jobs.SyncJobTestBase;
 import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.JobStatus;
@@ -72,7 +72,7 @@ class ProgramOutcomeTest extends SyncJobTestBase {
   @Test
   void anUnknownJobHasNoStatus_andStaysUnknown() {
     assertThat(job.status()).isEmpty();
-    assertThat(Internals.admin(job.synchronizer()).job().exists()).isFalse();
+    assertThat(InternalAccess.admin(job.synchronizer()).job().exists()).isFalse();
   }
 
   @Test

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Named.named;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Contexts;
+import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
 import io.agentsync.admin.StoreAdmin;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.internal.command.ResultReview;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.view.SyncSpaces;
@@ -114,7 +114,7 @@ class RerunCostTest {
     AgentSynchronizer tool = counted(JOB);
 
     var agents =
-        Internals.admin(tool)
+        InternalAccess.admin(tool)
             .job()
             .prepareForLeadStep(
                 "g",
@@ -175,7 +175,7 @@ class RerunCostTest {
           ReadCounts own = new ReadCounts();
           report
               .getPayload()
-              .accept(Internals.admin(jobs.open(own.of(jobs.store), JOB, call -> {})));
+              .accept(InternalAccess.admin(jobs.open(own.of(jobs.store), JOB, call -> {})));
           assertThat(own.journals()).as(report.getName()).doesNotContainAnyElementsOf(former);
           assertThat(own.bytesOf(GATHER))
               .as(report.getName())
@@ -187,7 +187,7 @@ class RerunCostTest {
   void theHealthCheckReadsEachGatherOnce() throws Exception {
     runWithFormerWorkers();
 
-    Internals.admin(counted(Scope.NONE)).reports().report();
+    InternalAccess.admin(counted(Scope.NONE)).reports().report();
 
     assertThat(timesRead()).isEqualTo(1);
   }
@@ -197,7 +197,7 @@ class RerunCostTest {
     Set<JournalName> former = runWithFormerWorkers();
     JournalName wanted = former.iterator().next();
 
-    Internals.admin(counted(JOB)).jobs().read(JOB, wanted.id());
+    InternalAccess.admin(counted(JOB)).jobs().read(JOB, wanted.id());
 
     assertThat(reads.journals()).filteredOn(former::contains).containsExactly(wanted);
   }
@@ -217,7 +217,7 @@ class RerunCostTest {
     AgentSynchronizer process = jobs.outside();
     fanOut(process, IntStream.range(100, 200).boxed().toList());
     fanOut(process, 0);
-    Set<String> former = Internals.admin(jobs.in("j")).stage("g").orElseThrow().former();
+    Set<String> former = InternalAccess.admin(jobs.in("j")).stage("g").orElseThrow().former();
     assertThat(former).hasSize(100);
     // The version of a file that has just been written proves nothing.
     try (Stream<Path> files = Files.walk(directory)) {

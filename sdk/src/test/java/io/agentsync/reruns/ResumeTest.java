@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.Agent;
 import io.agentsync.FanOut;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.jobs.SyncJobTestBase;
 import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Gathered;
@@ -52,7 +52,7 @@ class ResumeTest extends SyncJobTestBase {
   }
 
   private JobOutcome outcome() {
-    return Internals.admin(sync).jobs().since(Instant.EPOCH).jobs().get(0).outcome();
+    return InternalAccess.admin(sync).jobs().since(Instant.EPOCH).jobs().get(0).outcome();
   }
 
   @Test
@@ -114,7 +114,7 @@ class ResumeTest extends SyncJobTestBase {
   @Test
   void job10_aGatherThatAnOperatorHasAbortedStaysFailed() {
     job.synchronizer().gathers().deliver("g", "a", "result");
-    Internals.admin(job.synchronizer()).repair("g", new SyncRepair.Abort(Optional.empty()));
+    InternalAccess.admin(job.synchronizer()).repair("g", new SyncRepair.Abort(Optional.empty()));
 
     assertThatThrownBy(() -> program(ABC, this::echo)).isInstanceOf(GatherFailedException.class);
     assertThat(ran).isEmpty();

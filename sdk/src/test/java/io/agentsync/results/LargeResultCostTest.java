@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.FanOut;
+import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.ResultReference;
@@ -82,7 +82,7 @@ class LargeResultCostTest {
 
       process.job("j").resume(lead -> "nothing to do");
 
-      assertThat(Internals.admin(process).job().results("g")).containsOnlyKeys("kept");
+      assertThat(InternalAccess.admin(process).job().results("g")).containsOnlyKeys("kept");
     }
   }
 

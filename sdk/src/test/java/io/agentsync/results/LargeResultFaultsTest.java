@@ -3,7 +3,7 @@ package io.agentsync.results;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.internal.directory.FlakyDisk;
 import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.view.SyncSpaces;
@@ -306,7 +306,7 @@ class LargeResultFaultsTest {
   /** Fails if the result is neither whole nor absent. */
   private static boolean isStored(AgentSynchronizer reader) {
     try (reader) {
-      var result = Internals.admin(reader).job().results("g").get("w");
+      var result = InternalAccess.admin(reader).job().results("g").get("w");
       assertThat(result == null || result.orElseThrow().parse().equals(BOOK)).isTrue();
       return result != null;
     }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Contexts;
+import io.agentsync.InternalAccess;
 import io.agentsync.StoreLocation;
 import io.agentsync.SynchronizerBuilder;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.internal.location.GitRepository;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -123,7 +123,8 @@ class RepositoryStoreTest {
   private static String forceCommand(String store, Path workingDirectory) {
     SynchronizerBuilder settings =
         AgentSynchronizer.builder().store(store).environment(ENVIRONMENT);
-    return Contexts.suggested(Internals.workingDirectory(settings, workingDirectory), "force", "p");
+    return Contexts.suggested(
+        InternalAccess.workingDirectory(settings, workingDirectory), "force", "p");
   }
 
   private static StoreLocation found(Path workingDirectory) {

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Contexts;
+import io.agentsync.InternalAccess;
 import io.agentsync.StoreLocation;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.SynchronizerBuilder;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.internal.machine.PathSyntax;
 import io.agentsync.journal.Location;
 import io.agentsync.model.InvalidRequestException;
@@ -134,7 +134,7 @@ class StoreLocationTest {
   private static String listCommand(Map<String, String> environment) {
     SynchronizerBuilder settings =
         AgentSynchronizer.builder().store("/store").environment(environment);
-    return Contexts.suggested(Internals.workingDirectory(settings, NO_REPOSITORY), "list");
+    return Contexts.suggested(InternalAccess.workingDirectory(settings, NO_REPOSITORY), "list");
   }
 
   @Test

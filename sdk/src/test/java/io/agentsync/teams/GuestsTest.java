@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.agentsync.Agent;
 import io.agentsync.Contexts;
+import io.agentsync.InternalAccess;
 import io.agentsync.Phases;
 import io.agentsync.SynchronizedAgent;
 import io.agentsync.admin.HealthCheck;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.syncpoint.GuestList;
 import io.agentsync.internal.syncpoint.GuestOperation;
@@ -734,7 +734,7 @@ class GuestsTest {
     until(block::isDone);
 
     assertThat(
-            Internals.admin(team.operator)
+            InternalAccess.admin(team.operator)
                 .reports()
                 .report(HealthCheck.usual(team.processes.time.now().wall()))
                 .counting())

@@ -2,7 +2,7 @@ package io.agentsync.teams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncState;
@@ -207,7 +207,7 @@ class TeamCrashesTest {
     Instant heartbeat = killBob();
     restartBob();
 
-    JobStory story = Internals.admin(team.operator).jobs().read(Scope.ofJob("j"));
+    JobStory story = InternalAccess.admin(team.operator).jobs().read(Scope.ofJob("j"));
 
     assertThat(story.agents().stream().flatMap(it -> it.faults().stream()))
         .map(JobStory.Fault::at)

@@ -3,9 +3,9 @@ package io.agentsync.teams;
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Contexts;
+import io.agentsync.InternalAccess;
 import io.agentsync.Phases;
 import io.agentsync.admin.Reports;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.syncpoint.IsOpenOperation;
 import io.agentsync.model.AgentSyncException;
@@ -185,11 +185,11 @@ final class TeamProcesses implements AutoCloseable {
   }
 
   Team team() {
-    return Team.among(Internals.admin(operator).reports().survey().points()).get(0);
+    return Team.among(InternalAccess.admin(operator).reports().survey().points()).get(0);
   }
 
   List<Crashes> crashesSince(Instant since) {
-    Reports reports = Internals.admin(operator).reports();
+    Reports reports = InternalAccess.admin(operator).reports();
     return reports.crashes(List.of(team()), reports.statistics(), since);
   }
 

@@ -3,8 +3,8 @@ package io.agentsync.teams;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.HealthCheck;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.RepairReport;
@@ -73,7 +73,7 @@ class TeamWaitTest {
   }
 
   private List<HealthProblem> incidents() {
-    var reports = Internals.admin(team.operator).reports();
+    var reports = InternalAccess.admin(team.operator).reports();
     HealthCheck check = HealthCheck.usual(team.processes.time.now().wall());
     return reports.diagnoseAll(check).counting().stream()
         .filter(it -> it.kind() == HealthProblem.Kind.SYNC_POINT)
@@ -81,7 +81,7 @@ class TeamWaitTest {
   }
 
   private RepairReport excuseBob(long generation) {
-    return Internals.admin(team.operator)
+    return InternalAccess.admin(team.operator)
         .reports()
         .repair("a", generation, new SyncRepair.Excuse("bob", Optional.empty()))
         .report();
@@ -157,7 +157,7 @@ class TeamWaitTest {
     team.retry("a", "ann");
     team.retry("a", "ann");
     bob.advance().get();
-    var reports = Internals.admin(team.operator).reports();
+    var reports = InternalAccess.admin(team.operator).reports();
 
     assertThat(
             reports
@@ -173,7 +173,8 @@ class TeamWaitTest {
     team.retry("a", "ann");
     bob.advance().get();
 
-    SyncStatistics numbers = Internals.admin(team.operator).reports().statistics().statistics();
+    SyncStatistics numbers =
+        InternalAccess.admin(team.operator).reports().statistics().statistics();
 
     assertThat(numbers.byState())
         .contains(Map.entry(SyncState.COMPLETED, 3L), Map.entry(SyncState.ERROR, 0L));
@@ -342,7 +343,7 @@ class TeamWaitTest {
 
     excuseBob(team.awaitArrival("a", "cy").generation());
 
-    assertThat(Internals.admin(team.operator).reports().statistics().statistics().stragglers())
+    assertThat(InternalAccess.admin(team.operator).reports().statistics().statistics().stragglers())
         .isNotEmpty()
         .allMatch(it -> it.cost().isZero());
   }

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathering;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
@@ -494,7 +494,7 @@ class GatherCausesTest {
     crash("w2");
     BlockingQueue<Cause> told = new LinkedBlockingQueue<>();
     inThread(() ->
-        Internals.admin(sync)
+        InternalAccess.admin(sync)
             .localAgents()
             .tellingCauses(
                 "g",
@@ -559,7 +559,7 @@ class GatherCausesTest {
   }
 
   private List<String> waitingAgents() {
-    return Internals.admin(sync)
+    return InternalAccess.admin(sync)
         .reports()
         .waitingAgents(Set.of(Scope.NONE))
         .waiting()

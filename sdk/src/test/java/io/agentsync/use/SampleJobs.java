@@ -2,8 +2,8 @@ package io.agentsync.use;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.FanOut;
+import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.model.Check;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.GatherStatus;
@@ -181,7 +181,7 @@ final class SampleJobs {
             "%s: %s, cleaned up %s, from %s to %s"
                 .formatted(
                     job.id(), job.outcome().name(), job.cleanedUp(), job.started(), job.ended()));
-        describe(Internals.admin(sync).jobs().read(Scope.ofJob(job.id())), facts);
+        describe(InternalAccess.admin(sync).jobs().read(Scope.ofJob(job.id())), facts);
       }
     }
     facts.add("problems: " + problems(sync));
@@ -279,7 +279,7 @@ final class SampleJobs {
   }
 
   private static List<JobSummary> jobs(AgentSynchronizer sync) {
-    return Internals.admin(sync).jobs().since(Instant.EPOCH).jobs().stream()
+    return InternalAccess.admin(sync).jobs().since(Instant.EPOCH).jobs().stream()
         .sorted(Comparator.comparing(JobSummary::id))
         .toList();
   }

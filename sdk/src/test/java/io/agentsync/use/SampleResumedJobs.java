@@ -2,8 +2,8 @@ package io.agentsync.use;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.FanOut;
+import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.model.Check;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.report.JobSummary;
@@ -206,7 +206,7 @@ final class SampleResumedJobs {
       resume(sync, id);
       facts.add("%s called: %s".formatted(id, calls.stream().sorted().toList()));
       calls.clear();
-      for (JobSummary job : Internals.admin(sync).jobs().since(Instant.EPOCH).jobs()) {
+      for (JobSummary job : InternalAccess.admin(sync).jobs().since(Instant.EPOCH).jobs()) {
         if (job.id().equals(id)) {
           facts.add("%s is %s".formatted(id, job.outcome().name()));
         }

@@ -1,10 +1,10 @@
 package io.agentsync.spring;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.HealthReports;
 import io.agentsync.admin.HealthReports.Details;
 import io.agentsync.admin.StoreAdmin;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.model.text.Scope;
 import io.agentsync.spring.BackgroundRead.End;
 import java.time.Duration;
@@ -53,7 +53,7 @@ final class SharedReading implements AutoCloseable {
 
   static SharedReading of(AgentSynchronizer synchronizer, Duration forgetAfter) {
     // The synchronizer's own reports cover only its job or run, if it has one.
-    StoreAdmin wholeStore = Internals.admin(Internals.in(synchronizer, Scope.NONE));
+    StoreAdmin wholeStore = InternalAccess.admin(InternalAccess.in(synchronizer, Scope.NONE));
     return new SharedReading(
         () -> HealthReports.requireReachable(wholeStore),
         () -> HealthReports.details(wholeStore, forgetAfter),

@@ -1,7 +1,7 @@
 package io.agentsync.spring;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
@@ -45,7 +45,7 @@ final class WorkerDrain implements SmartLifecycle, ApplicationListener<ContextCl
   public void stop() {
     running = false;
     if (closing) {
-      Internals.admin(synchronizer).localAgents().drainWorkers();
+      InternalAccess.admin(synchronizer).localAgents().drainWorkers();
     }
   }
 

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.HealthReports;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.model.StoreException;
 import io.agentsync.spring.SharedReading.Surveyed;
 import io.agentsync.spring.SharedReading.Unavailable;
@@ -111,10 +111,10 @@ class SharedReadingTest {
   void theSmallReadNoticesThatADirectoryCannotBeRead(@TempDir Path directory) throws IOException {
     Path location = directory.resolve("store");
     try (AgentSynchronizer sync = AgentSynchronizer.open(location.toString())) {
-      HealthReports.requireReachable(Internals.admin(sync));
+      HealthReports.requireReachable(InternalAccess.admin(sync));
       Files.createSymbolicLink(location, location);
 
-      assertThatThrownBy(() -> HealthReports.requireReachable(Internals.admin(sync)))
+      assertThatThrownBy(() -> HealthReports.requireReachable(InternalAccess.admin(sync)))
           .isInstanceOf(StoreException.class);
     }
   }

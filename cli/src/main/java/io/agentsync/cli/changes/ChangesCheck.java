@@ -1,9 +1,9 @@
 package io.agentsync.cli.changes;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.Reports;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.EmptyReport;
 import io.agentsync.cli.invocation.ExitCode;
@@ -106,7 +106,7 @@ public final class ChangesCheck {
   }
 
   private ExitCode compare(AgentSynchronizer synchronizer) {
-    Reports pass = Internals.admin(synchronizer).reports().inOnePass();
+    Reports pass = InternalAccess.admin(synchronizer).reports().inOnePass();
     StoreReport report = pass.diagnoseAll(health);
     List<Problem> unreadable = new ArrayList<>(report.unreadable());
     unreadable.addAll(report.roster().problems());

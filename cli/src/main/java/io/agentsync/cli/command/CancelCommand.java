@@ -1,7 +1,7 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
@@ -46,7 +46,7 @@ final class CancelCommand extends Subcommand<ExitCode> {
     new TeamAdvice(call).requireJobToCancel();
     try (AgentSynchronizer synchronizer = call.store().open()) {
       call.store().requireJob(synchronizer);
-      CancelReport report = Internals.admin(synchronizer).job().cancel(reason, dryRun);
+      CancelReport report = InternalAccess.admin(synchronizer).job().cancel(reason, dryRun);
       call.answers().print(new CancelSummary(synchronizer.location(), report), dryRun);
       return call.messages().printProblems(report.problems());
     }

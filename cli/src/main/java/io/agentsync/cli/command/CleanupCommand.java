@@ -1,7 +1,7 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
 import io.agentsync.cli.invocation.ExitCode;
@@ -130,7 +130,7 @@ final class CleanupCommand extends Subcommand<ExitCode> {
     try (AgentSynchronizer synchronizer = opened) {
       call.store().requireJob(synchronizer);
       CleanupResult result =
-          Internals.admin(synchronizer)
+          InternalAccess.admin(synchronizer)
               .cleanup(
                   options, uncollectedOlderThan, olderThan.orElse(UnusedDeclaration.LISTED_AFTER));
       CleanupReport cleanup = result.report();
@@ -164,7 +164,7 @@ final class CleanupCommand extends Subcommand<ExitCode> {
       return List.of();
     }
     // The report already lists an uncollected gather as skipped.
-    return Internals.admin(synchronizer).reports().survey().points().stream()
+    return InternalAccess.admin(synchronizer).reports().survey().points().stream()
         .filter(it -> it.countsAs(SyncState.ERROR) && !it.uncollected())
         .toList();
   }

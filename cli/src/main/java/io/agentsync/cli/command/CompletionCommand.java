@@ -1,7 +1,7 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.help.CompletionScript;
 import io.agentsync.cli.help.FishCompletion;
 import io.agentsync.cli.help.ManPage;
@@ -58,7 +58,7 @@ final class CompletionCommand extends Subcommand<ExitCode> {
       return ExitCode.DONE;
     }
     try (AgentSynchronizer synchronizer = call.store().open()) {
-      for (String id : Internals.admin(synchronizer).syncPointIds()) {
+      for (String id : InternalAccess.admin(synchronizer).syncPointIds()) {
         call.answers().write(id + "\n");
       }
       return ExitCode.DONE;

@@ -1,8 +1,8 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.Reports;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.invocation.AbbreviatedId;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.EmptyReport;
@@ -106,7 +106,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
               .ask(
                   synchronizer,
                   syncId,
-                  () -> Internals.admin(synchronizer).reports().diagnose(syncId));
+                  () -> InternalAccess.admin(synchronizer).reports().diagnose(syncId));
       SyncStatus latest = diagnosis.point().inNewestGeneration().status();
       Optional<Long> round = diagnosis.point().round();
       boolean earlier = wanted.named() && wanted.generation() != diagnosis.status().generation();
@@ -116,9 +116,9 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
       diagnosis = withEvidence(synchronizer, diagnosis);
       diagnosis = call.forPeople() && !call.verbose() ? Grouping.events(diagnosis) : diagnosis;
       ProgressMark progress =
-          new ProgressReader(Internals.admin(synchronizer).reports(), call.now())
+          new ProgressReader(InternalAccess.admin(synchronizer).reports(), call.now())
               .ofDiagnoses(List.of(diagnosis));
-      Optional<String> obstacle = Internals.admin(synchronizer).writeObstacle();
+      Optional<String> obstacle = InternalAccess.admin(synchronizer).writeObstacle();
       DiagnosisReport report =
           new DiagnosisReport(
               synchronizer.location(),
@@ -127,9 +127,9 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
               progress,
               call.verbose(),
               obstacle,
-              Internals.admin(synchronizer).verdictOn(diagnosis, obstacle),
+              InternalAccess.admin(synchronizer).verdictOn(diagnosis, obstacle),
               call.forPeople() && mayLackMembers(diagnosis)
-                  ? Internals.admin(synchronizer).reports().report().quietTeams()
+                  ? InternalAccess.admin(synchronizer).reports().report().quietTeams()
                   : List.of());
       call.answers().print(report);
       obstacle.ifPresent(this::printUnwritable);
@@ -172,7 +172,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
   private static WaitDiagnosis generation(
       AgentSynchronizer synchronizer, SyncStatus latest, long number) {
     try {
-      return Internals.admin(synchronizer).reports().diagnose(latest.syncId(), number);
+      return InternalAccess.admin(synchronizer).reports().diagnose(latest.syncId(), number);
     } catch (UnknownSyncPointException e) {
       throw new GenerationId(latest.syncId(), number)
           .notIn(synchronizer.location(), latest.generation());
@@ -180,7 +180,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
   }
 
   private ExitCode all(AgentSynchronizer synchronizer) {
-    Reports reports = Internals.admin(synchronizer).reports().inOnePass();
+    Reports reports = InternalAccess.admin(synchronizer).reports().inOnePass();
     boolean brief = call.forPeople() && !call.verbose();
     StoreReport found = reports.diagnoseAll();
     Instant now = call.now();
@@ -264,7 +264,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
     SyncStatus point = found.status();
     return found.point().gather().isEmpty() || point.open() || found.point().missing().isEmpty()
         ? found
-        : Internals.admin(synchronizer)
+        : InternalAccess.admin(synchronizer)
             .explain(point.syncId(), point.generation())
             .map(WaitDiagnosis::point)
             .map(it ->

@@ -1,8 +1,8 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.StoreAdmin;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.coding.setup.ClientCheckup;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
@@ -55,7 +55,7 @@ final class DoctorCommand extends Subcommand<ExitCode> {
       if (sql) {
         call.answers()
             .write(
-                Internals.admin(synchronizer)
+                InternalAccess.admin(synchronizer)
                     .setupScript()
                     .orElseThrow(() ->
                         new InvalidRequestException(
@@ -65,7 +65,7 @@ final class DoctorCommand extends Subcommand<ExitCode> {
       call.messages().warnOfRelativeStore();
       requireStore(synchronizer);
       CheckupReport report =
-          new CheckupReport(synchronizer.location(), checks(Internals.admin(synchronizer)));
+          new CheckupReport(synchronizer.location(), checks(InternalAccess.admin(synchronizer)));
       call.answers().print(report, !report.fit());
       boolean well = report.fit() && (!strict || report.warnings() == 0);
       return well ? ExitCode.DONE : ExitCode.FINDINGS;
@@ -97,7 +97,8 @@ final class DoctorCommand extends Subcommand<ExitCode> {
       call.store().requireStore(synchronizer);
     } catch (CommandException | StoreException e) {
       CheckupReport report =
-          new CheckupReport(synchronizer.location(), Internals.admin(synchronizer).checkUpPlace());
+          new CheckupReport(
+              synchronizer.location(), InternalAccess.admin(synchronizer).checkUpPlace());
       if (!report.fit()) {
         call.answers().print(report);
       }

@@ -1,9 +1,9 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.Reports;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.html.TimelinePage;
 import io.agentsync.cli.html.WaterfallPage;
 import io.agentsync.cli.invocation.AbbreviatedId;
@@ -111,9 +111,11 @@ final class ExplainCommand extends Subcommand<ExitCode> {
               .ask(
                   synchronizer,
                   syncId,
-                  () -> Internals.admin(synchronizer).reports().story(syncId));
+                  () -> InternalAccess.admin(synchronizer).reports().story(syncId));
       Optional<FanOutStage> stage =
-          call.scope().isJob() ? Internals.admin(synchronizer).stage(syncId) : Optional.empty();
+          call.scope().isJob()
+              ? InternalAccess.admin(synchronizer).stage(syncId)
+              : Optional.empty();
       StoryReport report =
           new StoryReport(
               synchronizer.location(),
@@ -130,12 +132,12 @@ final class ExplainCommand extends Subcommand<ExitCode> {
   private ExitCode job() {
     try (AgentSynchronizer synchronizer = call.store().openForReport()) {
       if (call.format() == Format.HTML
-          && !Internals.admin(synchronizer).jobs().exists(call.scope())) {
+          && !InternalAccess.admin(synchronizer).jobs().exists(call.scope())) {
         // A script whose run has not begun gets an empty page.
         return page();
       }
       call.store().requireKnown(synchronizer);
-      JobStory story = Internals.admin(synchronizer).jobs().read(call.scope());
+      JobStory story = InternalAccess.admin(synchronizer).jobs().read(call.scope());
       if (call.format() == Format.HTML) {
         call.answers().write(new WaterfallPage(story).text(resource("waterfall.css")));
         return call.messages().printProblems(story.problems());
@@ -144,7 +146,7 @@ final class ExplainCommand extends Subcommand<ExitCode> {
       if (agent.isPresent()) {
         String name = new TypedAgent(story, agent.get()).find(call.forPeople()).name();
         if (new StoryWords(story).names().isFormerWorker(story.scope(), name)) {
-          story = Internals.admin(synchronizer).jobs().read(call.scope(), name);
+          story = InternalAccess.admin(synchronizer).jobs().read(call.scope(), name);
         }
         only = Optional.of(new TypedAgent(story, name).find(false));
       }
@@ -166,8 +168,8 @@ final class ExplainCommand extends Subcommand<ExitCode> {
     try (AgentSynchronizer synchronizer = call.store().openForReport()) {
       Optional<String> syncId = id.map(GenerationId::syncId);
       syncId.ifPresent(one ->
-          call.store().ask(synchronizer, one, () -> Internals.admin(synchronizer).story(one)));
-      Reports reports = Internals.admin(synchronizer).reports().inOnePass();
+          call.store().ask(synchronizer, one, () -> InternalAccess.admin(synchronizer).story(one)));
+      Reports reports = InternalAccess.admin(synchronizer).reports().inOnePass();
       WaitHistory timeline = reports.timeline(syncId);
       StoreReport survey =
           syncId.isEmpty() ? reports.report(HealthCheck.usual(call.now())) : reports.survey();

@@ -1,8 +1,8 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.Reports;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.EmptyReport;
 import io.agentsync.cli.invocation.ExitCode;
@@ -86,7 +86,7 @@ final class ListCommand extends Subcommand<ExitCode> {
 
   private ExitCode list() {
     try (AgentSynchronizer synchronizer = call.store().openForReport()) {
-      Reports reports = Internals.admin(synchronizer).reports();
+      Reports reports = InternalAccess.admin(synchronizer).reports();
       boolean unfiltered = states.isEmpty() && agent.isEmpty();
       StoreReport report =
           call.forPeople() && states.isEmpty() ? reports.report() : reports.survey();

@@ -1,9 +1,9 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.Reports;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.help.ToolVersion;
 import io.agentsync.cli.invocation.EmptyReport;
 import io.agentsync.cli.invocation.ExitCode;
@@ -47,7 +47,7 @@ final class OverviewCommand extends Subcommand<ExitCode> {
   @Override
   public ExitCode call() {
     try (AgentSynchronizer synchronizer = call.store().openForReport()) {
-      Reports reports = Internals.admin(synchronizer).reports().inOnePass();
+      Reports reports = InternalAccess.admin(synchronizer).reports().inOnePass();
       StoreReport report =
           call.forPeople() ? reports.report(HealthCheck.usual(call.now())) : reports.survey();
       List<Explanation> causes = call.causesIn(report);

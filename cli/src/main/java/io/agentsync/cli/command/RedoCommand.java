@@ -1,8 +1,8 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.JobAdmin;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -59,7 +59,7 @@ final class RedoCommand extends Subcommand<ExitCode> {
     Names.require("stage ID", stage);
     try (AgentSynchronizer synchronizer = call.store().open()) {
       call.store().requireJob(synchronizer);
-      RedoReport report = redo(Internals.admin(synchronizer).job());
+      RedoReport report = redo(InternalAccess.admin(synchronizer).job());
       if (report.refusal().isPresent()) {
         throw refusal(report.refusal().get());
       }

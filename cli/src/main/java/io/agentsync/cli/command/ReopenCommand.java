@@ -1,8 +1,8 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.JobAdmin;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -58,7 +58,7 @@ final class ReopenCommand extends Subcommand<ExitCode> {
     id.ifPresent(it -> Names.require("gather ID", it));
     try (AgentSynchronizer synchronizer = call.store().open()) {
       call.store().requireJob(synchronizer);
-      ReopenReport report = reopen(Internals.admin(synchronizer).job());
+      ReopenReport report = reopen(InternalAccess.admin(synchronizer).job());
       call.answers()
           .print(new ReopenSummary(synchronizer.location(), report, call::withStore), dryRun);
       new TeamAdvice(call).noteIfOnlyTeam(synchronizer, report);

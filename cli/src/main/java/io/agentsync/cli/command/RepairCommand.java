@@ -1,8 +1,8 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.Reports;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
 import io.agentsync.cli.invocation.ExitCode;
@@ -52,7 +52,7 @@ abstract class RepairCommand extends Subcommand<ExitCode> {
   public ExitCode call() {
     try (AgentSynchronizer synchronizer = call.store().open()) {
       call.store().requireJob(synchronizer);
-      Reports reports = Internals.admin(synchronizer).reports();
+      Reports reports = InternalAccess.admin(synchronizer).reports();
       SyncRepair repair = repair(synchronizer);
       WaitRepair result =
           call.store()
@@ -142,7 +142,7 @@ abstract class RepairCommand extends Subcommand<ExitCode> {
     SyncRepair repair(AgentSynchronizer synchronizer) {
       List<String> workers =
           call.scope().isJob()
-              ? Internals.admin(synchronizer)
+              ? InternalAccess.admin(synchronizer)
                   .stage(id.syncId())
                   .map(it -> it.labels().matching(agent))
                   .orElse(List.of())

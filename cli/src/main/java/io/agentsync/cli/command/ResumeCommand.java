@@ -1,9 +1,9 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.JobAdmin;
 import io.agentsync.admin.JobCommands;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -141,7 +141,7 @@ final class ResumeCommand extends Subcommand<Integer> {
   }
 
   private int prepare(AgentSynchronizer synchronizer) throws InterruptedException {
-    ReopenSummary summary = summary(synchronizer, resume(Internals.admin(synchronizer).job()));
+    ReopenSummary summary = summary(synchronizer, resume(InternalAccess.admin(synchronizer).job()));
     if (call.forPeople()) {
       tell(summary.news(call.quiet()));
       new TeamAdvice(call).noteIfOnlyTeam(synchronizer, summary.report());
@@ -167,13 +167,13 @@ final class ResumeCommand extends Subcommand<Integer> {
                 onChange,
                 CallLine.of(call, spec),
                 onPrepared);
-        JobCommands job = Internals.admin(synchronizer).job().commands()) {
+        JobCommands job = InternalAccess.admin(synchronizer).job().commands()) {
       try {
         job.resume(runner);
       } catch (CommandFailure | InterruptedException e) {
         // The job has recorded it, and the exit code passes it on.
       } catch (InvalidRequestException e) {
-        throw ReopenCommand.refusal(Internals.admin(synchronizer).job(), e);
+        throw ReopenCommand.refusal(InternalAccess.admin(synchronizer).job(), e);
       }
       CommandRun.explainShellSyntax(call, spec, command, runner.exitCode());
       return runner.exitCode();

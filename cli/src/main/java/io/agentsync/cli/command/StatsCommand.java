@@ -1,10 +1,10 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.AlarmWording;
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.Reports;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.changes.ChangesCheck;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
@@ -191,7 +191,7 @@ final class StatsCommand extends Subcommand<Object> {
     boolean needsStore = checks || call.format() == Format.PROMETHEUS;
     try (AgentSynchronizer synchronizer =
         needsStore ? openForCheck() : call.store().openForReport()) {
-      Reports reports = Internals.admin(synchronizer).reports().inOnePass();
+      Reports reports = InternalAccess.admin(synchronizer).reports().inOnePass();
       if (needsStore) {
         call.store().requireJob(synchronizer);
       }
@@ -339,7 +339,8 @@ final class StatsCommand extends Subcommand<Object> {
     NagiosLine line;
     try (AgentSynchronizer synchronizer = openForCheck()) {
       call.store().requireJob(synchronizer);
-      StoreReport found = Internals.admin(synchronizer).reports().inOnePass().diagnoseAll(health());
+      StoreReport found =
+          InternalAccess.admin(synchronizer).reports().inOnePass().diagnoseAll(health());
       line =
           NagiosLine.of(
               isMissing(synchronizer, found) ? ofMissingStore(synchronizer, found) : found,
@@ -355,7 +356,7 @@ final class StatsCommand extends Subcommand<Object> {
 
   /** Reads the roles of the agents that the statistics name. */
   static AgentRoles roles(AgentSynchronizer synchronizer, SyncStatistics statistics) {
-    return new AgentRoles(Internals.admin(synchronizer).roles(AgentRoles.namedIn(statistics)));
+    return new AgentRoles(InternalAccess.admin(synchronizer).roles(AgentRoles.namedIn(statistics)));
   }
 
   /** Counts everything in the store, or what has ended within a period. */
@@ -383,7 +384,7 @@ final class StatsCommand extends Subcommand<Object> {
         history,
         agents,
         call.forPeople()
-            ? new AgentRoles(Internals.admin(synchronizer).roles(AgentRoles.namedIn(history)))
+            ? new AgentRoles(InternalAccess.admin(synchronizer).roles(AgentRoles.namedIn(history)))
             : AgentRoles.NONE,
         call.format() == Format.PROMETHEUS
             ? new ProgressReader(reports, call.now()).ofAgents(agents.agents())
@@ -412,7 +413,7 @@ final class StatsCommand extends Subcommand<Object> {
     return from.equals(Instant.MIN)
             && history.byWait().keySet().stream().noneMatch(it -> it.scope().isJob())
         ? List.of()
-        : Internals.admin(synchronizer).jobs(pass).since(from).jobs().stream()
+        : InternalAccess.admin(synchronizer).jobs(pass).since(from).jobs().stream()
             .filter(it -> it.scope().isJob())
             .toList();
   }

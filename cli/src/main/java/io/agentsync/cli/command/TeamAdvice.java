@@ -1,7 +1,7 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.model.AgentSyncException;
@@ -80,7 +80,11 @@ record TeamAdvice(Invocation call) {
 
   private List<Team> teams(AgentSynchronizer synchronizer) {
     Scope scope = call.scope();
-    return Internals.admin(synchronizer).reports().waitingAgents(Set.of(scope)).teams().stream()
+    return InternalAccess.admin(synchronizer)
+        .reports()
+        .waitingAgents(Set.of(scope))
+        .teams()
+        .stream()
         .filter(it -> scope.run().isEmpty() || it.scope().equals(scope))
         .toList();
   }
@@ -90,7 +94,7 @@ record TeamAdvice(Invocation call) {
     if (teams.isEmpty()) {
       return List.of();
     }
-    return Internals.admin(synchronizer).reports().agents().agents().stream()
+    return InternalAccess.admin(synchronizer).reports().agents().agents().stream()
         .filter(it -> Team.ofMember(it.name(), teams).isPresent())
         .map(AgentEntry::info)
         .filter(it -> it.liveness() == Liveness.ALIVE && it.process().isPresent())

@@ -1,7 +1,7 @@
 package io.agentsync.cli.invocation;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.text.Scope;
@@ -19,7 +19,7 @@ public final class AbbreviatedId {
       return typed;
     }
     Set<String> ids =
-        Internals.admin(synchronizer).survey().syncPoints().stream()
+        InternalAccess.admin(synchronizer).survey().syncPoints().stream()
             .map(SyncStatus::syncId)
             .collect(Collectors.toSet());
     List<String> fitting = ids.stream().filter(id -> TextWidth.shortens(typed, id)).toList();

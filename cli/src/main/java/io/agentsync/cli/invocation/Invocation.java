@@ -1,9 +1,9 @@
 package io.agentsync.cli.invocation;
 
+import io.agentsync.InternalAccess;
 import io.agentsync.StoreLocation;
 import io.agentsync.admin.DefaultStore;
 import io.agentsync.admin.RunName;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.live.UserEnvironment;
 import io.agentsync.cli.render.agent.SyncReport;
 import io.agentsync.cli.text.ScopeOption;
@@ -69,7 +69,7 @@ public final class Invocation {
   }
 
   public Instant now() {
-    store.opened().ifPresent(it -> Internals.admin(it).refreshServerClock());
+    store.opened().ifPresent(it -> InternalAccess.admin(it).refreshServerClock());
     return time().now().wall();
   }
 
@@ -77,7 +77,7 @@ public final class Invocation {
   public TimeSource time() {
     TimeSource local = localTime();
     return () ->
-        store.opened().flatMap(it -> Internals.admin(it).serverClock()).orElse(local).now();
+        store.opened().flatMap(it -> InternalAccess.admin(it).serverClock()).orElse(local).now();
   }
 
   /** Its monotonic readings cannot be compared across processes. */

@@ -1,8 +1,8 @@
 package io.agentsync.cli.invocation;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.StoreLocation;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.internal.machine.PathSyntax;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncFailedException;
@@ -96,7 +96,7 @@ public final class MessageWriter {
                     summary.get(1)));
           }
         };
-    return Internals.admin(synchronizer)
+    return InternalAccess.admin(synchronizer)
         .localAgents()
         .tellingCauses(syncId, print, givenUp, waiting);
   }

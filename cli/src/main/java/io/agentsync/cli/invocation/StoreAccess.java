@@ -1,9 +1,9 @@
 package io.agentsync.cli.invocation;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.StoreLocation;
 import io.agentsync.SynchronizerBuilder;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.internal.location.GitRepository;
 import io.agentsync.journal.Location;
 import io.agentsync.model.StoreException;
@@ -74,14 +74,14 @@ public final class StoreAccess {
       return Duration.ZERO;
     }
     try (AgentSynchronizer probe = openIn(call.scope())) {
-      if (!Internals.admin(probe).isMissingDirectory()) {
+      if (!InternalAccess.admin(probe).isMissingDirectory()) {
         return Duration.ZERO;
       }
       call.messages()
           .printNote(
               "sync-diag: waiting for an agent to create the store at %s (set by %s); Ctrl-C stops waiting"
                   .formatted(probe.location(), setting()));
-      return await(() -> !Internals.admin(probe).isMissingDirectory(), limit);
+      return await(() -> !InternalAccess.admin(probe).isMissingDirectory(), limit);
     }
   }
 
@@ -98,8 +98,8 @@ public final class StoreAccess {
       return waited.plus(
           await(
               () ->
-                  !Internals.admin(probe).locationExists()
-                      || Internals.admin(probe).jobs().exists(call.scope()),
+                  !InternalAccess.admin(probe).locationExists()
+                      || InternalAccess.admin(probe).jobs().exists(call.scope()),
               Collections.min(List.of(UNTIL_JOB, limit.minus(waited)))));
     }
   }
@@ -123,7 +123,8 @@ public final class StoreAccess {
 
   private AgentSynchronizer withCache(AgentSynchronizer synchronizer) {
     SurveyCache.of(console.environment())
-        .ifPresent(cache -> Internals.admin(synchronizer).saveSurveys(cache::read, cache::replace));
+        .ifPresent(
+            cache -> InternalAccess.admin(synchronizer).saveSurveys(cache::read, cache::replace));
     return synchronizer;
   }
 
@@ -135,7 +136,7 @@ public final class StoreAccess {
   }
 
   private void requireLocation(AgentSynchronizer synchronizer) {
-    if (!Internals.admin(synchronizer).locationExists()) {
+    if (!InternalAccess.admin(synchronizer).locationExists()) {
       throw new CommandException(ExitCode.STORE, noStore(synchronizer));
     }
   }
@@ -171,7 +172,7 @@ public final class StoreAccess {
 
   /** Fails unless the job or run that the user named is in the store or its history. */
   public void requireKnown(AgentSynchronizer synchronizer) {
-    if (!Internals.admin(synchronizer).jobs().exists(call.scope())) {
+    if (!InternalAccess.admin(synchronizer).jobs().exists(call.scope())) {
       throw new CommandException(
           ExitCode.UNKNOWN, new TypedRun(call, synchronizer, call.scope()).unknown());
     }
@@ -275,13 +276,13 @@ public final class StoreAccess {
   private AgentSynchronizer openIn(Scope scope, SynchronizerBuilder builder) {
     scope.run().ifPresent(scope.isJob() ? builder::job : builder::run);
     AgentSynchronizer synchronizer = builder.build();
-    Internals.admin(synchronizer).localAgents().readResultsOnDemand();
-    Internals.admin(synchronizer).reportInParallel();
-    Internals.admin(synchronizer).localAgents().actAsTool();
+    InternalAccess.admin(synchronizer).localAgents().readResultsOnDemand();
+    InternalAccess.admin(synchronizer).reportInParallel();
+    InternalAccess.admin(synchronizer).localAgents().actAsTool();
     // In a pipe, the next program may be using the terminal, as less does.
     if (console.errIsTerminal() && console.outIsTerminal() && !options.quiet) {
       call.answers().columns().ifPresent(console.progress()::fitInto);
-      Internals.admin(synchronizer).onProgress(console.progress());
+      InternalAccess.admin(synchronizer).onProgress(console.progress());
     }
     return synchronizer;
   }
@@ -290,10 +291,10 @@ public final class StoreAccess {
   public int largestResult() {
     AgentSynchronizer known = opened;
     if (known != null) {
-      return Internals.admin(known).localAgents().largestResult();
+      return InternalAccess.admin(known).localAgents().largestResult();
     }
     try (AgentSynchronizer synchronizer = openIn(call.scope())) {
-      return Internals.admin(synchronizer).localAgents().largestResult();
+      return InternalAccess.admin(synchronizer).localAgents().largestResult();
     }
   }
 
@@ -304,7 +305,7 @@ public final class StoreAccess {
       builder.store(call.storeLocation().location());
     }
     console.time().ifPresent(builder::time);
-    return Internals.workingDirectory(builder, call.shell());
+    return InternalAccess.workingDirectory(builder, call.shell());
   }
 
   /** Runs a query about one sync point. If it does not exist, the error suggests similar ones. */

@@ -1,7 +1,7 @@
 package io.agentsync.cli.invocation;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.SyncStatus;
@@ -26,15 +26,15 @@ record UnknownSyncPoint(Invocation call, AgentSynchronizer synchronizer, String 
   private static final int SHORTEST_PART = 3;
 
   String line() {
-    List<WaitStatus> elsewhere = Internals.admin(synchronizer).reports().findInAllRuns(syncId);
+    List<WaitStatus> elsewhere = InternalAccess.admin(synchronizer).reports().findInAllRuns(syncId);
     if (!elsewhere.isEmpty()) {
       return "no sync point named \"%s\" %s%s"
           .formatted(syncId, here(), elsewhere(elsewhere.stream().map(WaitStatus::scope).toList()));
     }
-    if (call.scope().isJob() && !Internals.admin(synchronizer).jobs().exists(call.scope())) {
+    if (call.scope().isJob() && !InternalAccess.admin(synchronizer).jobs().exists(call.scope())) {
       return new TypedRun(call, synchronizer, call.scope()).unknown();
     }
-    StoreSurvey survey = Internals.admin(synchronizer).survey();
+    StoreSurvey survey = InternalAccess.admin(synchronizer).survey();
     call.messages().printProblems(survey.problems());
     List<String> near = near(survey.syncPoints().stream().map(SyncStatus::syncId));
     if (near.isEmpty()) {
@@ -66,7 +66,7 @@ record UnknownSyncPoint(Invocation call, AgentSynchronizer synchronizer, String 
 
   /** Includes the IDs that only the history has. Reading that is slow, so it comes last. */
   private Stream<String> cleanedUp() {
-    return Internals.admin(synchronizer).reports().statistics().byWait().keySet().stream()
+    return InternalAccess.admin(synchronizer).reports().statistics().byWait().keySet().stream()
         .filter(it -> it.scope().equals(call.scope()))
         .map(ScopedName::id);
   }

@@ -1,7 +1,7 @@
 package io.agentsync.cli.live;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.render.agent.JobReceipt;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.GatherStatus;
@@ -15,8 +15,8 @@ public record ReceiptReader(AgentSynchronizer synchronizer) {
   /** Returns nothing outside a job, or if the store cannot be read. */
   public Optional<Cancellation> cancellation() {
     try {
-      return Internals.admin(synchronizer).scope().isJob()
-          ? Internals.admin(synchronizer).job().cancellation()
+      return InternalAccess.admin(synchronizer).scope().isJob()
+          ? InternalAccess.admin(synchronizer).job().cancellation()
           : Optional.empty();
     } catch (StoreException e) {
       return Optional.empty();
@@ -25,7 +25,7 @@ public record ReceiptReader(AgentSynchronizer synchronizer) {
 
   /** Returns nothing outside a job. */
   public Optional<JobReceipt> receipt(Delivery delivery) {
-    return Internals.admin(synchronizer).scope().job().map(job -> receiptIn(job, delivery));
+    return InternalAccess.admin(synchronizer).scope().job().map(job -> receiptIn(job, delivery));
   }
 
   /** Like {@link #receipt}, but reads nothing unless the worker is late. */

@@ -1,9 +1,9 @@
 package io.agentsync.cli.live;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.Reports;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.model.AgentSyncException;
@@ -67,12 +67,12 @@ public final class StorePoller {
 
   private PollResult read(Optional<ScopedName> focus) {
     try {
-      Reports reports = Internals.admin(synchronizer).reports().inOnePass();
+      Reports reports = InternalAccess.admin(synchronizer).reports().inOnePass();
       HealthCheck check = HealthCheck.usual(time.now().wall());
       StoreSnapshot found = snapshot(reports, check);
       StoreReport report = found.report();
       // Checked after reading: a store that vanishes meanwhile would seem empty.
-      boolean exists = Internals.admin(synchronizer).locationExists();
+      boolean exists = InternalAccess.admin(synchronizer).locationExists();
       if (existed && !exists) {
         return failed("the store no longer exists. It may have been moved or unmounted.");
       }
@@ -143,7 +143,7 @@ public final class StorePoller {
       return all;
     }
     AgentPlaces places = AgentPlaces.in(report.points());
-    Scope scope = Internals.admin(synchronizer).scope();
+    Scope scope = InternalAccess.admin(synchronizer).scope();
     return places.select(all, Scope.NONE).stream()
         .filter(it ->
             scope.run().isEmpty() || it.worksIn().run().isEmpty() || places.belongsTo(it, scope))
@@ -155,7 +155,7 @@ public final class StorePoller {
   }
 
   private Optional<WaitDiagnosis> diagnose(ScopedName point) {
-    if (point.scope().equals(Internals.admin(synchronizer).scope())) {
+    if (point.scope().equals(InternalAccess.admin(synchronizer).scope())) {
       return diagnose(synchronizer, point.id());
     }
     try (AgentSynchronizer ofRun = openIn.apply(point.scope())) {
@@ -165,7 +165,7 @@ public final class StorePoller {
 
   private static Optional<WaitDiagnosis> diagnose(AgentSynchronizer where, String syncId) {
     try {
-      return Optional.of(Grouping.events(Internals.admin(where).reports().diagnose(syncId)));
+      return Optional.of(Grouping.events(InternalAccess.admin(where).reports().diagnose(syncId)));
     } catch (AgentSyncException e) {
       // The sync point is gone or unreadable; the survey says which.
       return Optional.empty();

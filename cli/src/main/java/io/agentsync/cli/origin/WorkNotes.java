@@ -1,7 +1,7 @@
 package io.agentsync.cli.origin;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.digest.Sha256;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.internal.delivery.Courier;
@@ -83,7 +83,7 @@ public final class WorkNotes {
       AgentSynchronizer synchronizer, String stage, String agent, CommandWork work) {
     try {
       Courier courier =
-          Internals.admin(synchronizer).localAgents().courier(stage, agent, any -> {});
+          InternalAccess.admin(synchronizer).localAgents().courier(stage, agent, any -> {});
       courier.stop();
       courier.recordOrigin(Origin.of(work));
       return true;

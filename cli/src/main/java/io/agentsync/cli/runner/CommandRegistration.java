@@ -1,9 +1,9 @@
 package io.agentsync.cli.runner;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.admin.LocalAgents;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
@@ -35,7 +35,7 @@ public final class CommandRegistration {
   public CommandRegistration(AgentSynchronizer synchronizer, String agent, boolean isWorker) {
     this.synchronizer = synchronizer;
     this.registry = synchronizer.registry();
-    this.local = Internals.admin(synchronizer).localAgents();
+    this.local = InternalAccess.admin(synchronizer).localAgents();
     this.agent = agent;
     this.isWorker = isWorker;
     this.first = read(registry, agent);

@@ -1,9 +1,9 @@
 package io.agentsync.cli.runner;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.admin.LocalAgents;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -120,7 +120,7 @@ public final class CommandRun {
     try (var _ = SignalHandlers.forwardingTo(started, this::signaled);
         syncs) {
       SynchronizedAgentRegistry registry = synchronizer.registry();
-      LocalAgents local = Internals.admin(synchronizer).localAgents();
+      LocalAgents local = InternalAccess.admin(synchronizer).localAgents();
       local.actAsExec();
       worker =
           settings

@@ -1,7 +1,7 @@
 package io.agentsync.cli.runner;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.runner.CommandFile.Verdict;
 import io.agentsync.internal.machine.Machine;
@@ -160,7 +160,7 @@ public final class CommandWatch {
   private boolean isHeldByAncestor() {
     Optional<Long> holder;
     try {
-      holder = Internals.admin(synchronizer).localAgents().localHolderPid(agent);
+      holder = InternalAccess.admin(synchronizer).localAgents().localHolderPid(agent);
     } catch (AgentSyncException e) {
       // Without the store, nothing shows that the agent has outlived its command.
       return false;

@@ -1,7 +1,7 @@
 package io.agentsync.cli.runner;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -82,7 +82,7 @@ public final class ExecJob {
    * @throws CommandException if the job is canceled
    */
   void prepare(ProcessBuilder command) {
-    Optional<Cancellation> canceled = Internals.admin(synchronizer).job().cancellation();
+    Optional<Cancellation> canceled = InternalAccess.admin(synchronizer).job().cancellation();
     if (canceled.isPresent()) {
       throw new CommandException(
           codeOf(Stop.CANCELED),
@@ -101,7 +101,7 @@ public final class ExecJob {
     var _ = process.onExit().thenRun(news::release);
     Optional<Stop> stop;
     try (StopWatcher watcher =
-        Internals.admin(synchronizer).job().watch(gatherId, any -> news.release())) {
+        InternalAccess.admin(synchronizer).job().watch(gatherId, any -> news.release())) {
       while (!news.tryAcquire(REMEMBER_SECONDS, TimeUnit.SECONDS)) {
         remember(process);
       }
@@ -121,7 +121,7 @@ public final class ExecJob {
       String reason =
           switch (stop.get()) {
             case CANCELED ->
-                "job %s was canceled".formatted(Internals.admin(synchronizer).job().id());
+                "job %s was canceled".formatted(InternalAccess.admin(synchronizer).job().id());
             case GATHER_ENDED -> "the gather \"%s\" has ended".formatted(gatherId.orElseThrow());
           };
       call.messages().printTrouble(List.of("stopping %s, because %s".formatted(agent, reason)));

@@ -2,7 +2,7 @@ package io.agentsync.cli.runner;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathers;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -69,11 +69,11 @@ final class ExecWorker {
     this.result = result;
     this.stderr = stderr;
     this.courier =
-        Internals.admin(synchronizer)
+        InternalAccess.admin(synchronizer)
             .localAgents()
             .courier(id, agent, call.messages()::printError)
             .inNotes(label, call.messages()::printError);
-    this.starter = Internals.admin(synchronizer).localAgents().courier(id, agent, note -> {});
+    this.starter = InternalAccess.admin(synchronizer).localAgents().courier(id, agent, note -> {});
     starter.running(settings.command(), settings.stopWhenEnded());
   }
 
@@ -90,7 +90,7 @@ final class ExecWorker {
     try {
       result.beforeCommand(command);
       Process process =
-          Internals.admin(synchronizer)
+          InternalAccess.admin(synchronizer)
               .localAgents()
               .supervise(starter, role, capabilities, command, this::started);
       result.commandStarted(process);

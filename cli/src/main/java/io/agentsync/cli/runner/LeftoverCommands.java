@@ -3,7 +3,7 @@ package io.agentsync.cli.runner;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -45,7 +45,7 @@ final class LeftoverCommands {
     this.call = call;
     String member = List.of(call.scope().arguments(), agent).toString();
     this.keys =
-        Internals.admin(synchronizer).localAgents().storeIdentities().stream()
+        InternalAccess.admin(synchronizer).localAgents().storeIdentities().stream()
             .map(it -> digest(it + member))
             .sorted()
             .limit(MOST_KEYS)

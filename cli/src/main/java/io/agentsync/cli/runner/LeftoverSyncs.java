@@ -4,7 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.ToolDirectory;
 import io.agentsync.cli.runner.CommandFile.End;
@@ -129,7 +129,7 @@ final class LeftoverSyncs implements AutoCloseable {
 
   static Set<String> identities(AgentSynchronizer synchronizer) {
     try {
-      return Internals.admin(synchronizer).localAgents().storeIdentities();
+      return InternalAccess.admin(synchronizer).localAgents().storeIdentities();
     } catch (AgentSyncException e) {
       // The store is still recognized by its exact location.
       return Set.of();

@@ -1,7 +1,7 @@
 package io.agentsync.cli.runner;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -65,14 +65,14 @@ public final class MemberRunner implements AutoCloseable {
     this.agent = agent;
     this.leftovers = new LeftoverCommands(call, synchronizer, agent);
     this.directory = leftovers.takeOver();
-    this.runner = new BatchRunner(call, Internals.admin(synchronizer), LIMITS, directory);
+    this.runner = new BatchRunner(call, InternalAccess.admin(synchronizer), LIMITS, directory);
     this.departure = new GuestDeparture(call, agent, runner.signals());
     Thread member = Thread.currentThread();
     this.watcher =
         call.scope()
             .job()
             .map(any ->
-                Internals.admin(synchronizer)
+                InternalAccess.admin(synchronizer)
                     .job()
                     .watch(Optional.empty(), stop -> member.interrupt()));
   }

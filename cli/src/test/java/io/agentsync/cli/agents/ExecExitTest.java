@@ -3,7 +3,7 @@ package io.agentsync.cli.agents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.testing.Checkout;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
@@ -47,7 +47,7 @@ class ExecExitTest {
       assertThat(exec.inputReader().readLine()).isEqualTo("started");
       exec.getOutputStream().close();
       while (exec.isAlive()) {
-        Internals.admin(sync).agents().agents().stream()
+        InternalAccess.admin(sync).agents().agents().stream()
             .map(AgentInfo::liveness)
             .forEach(seen::add);
       }

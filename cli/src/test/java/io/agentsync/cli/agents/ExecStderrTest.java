@@ -3,7 +3,7 @@ package io.agentsync.cli.agents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import io.agentsync.model.ErrorDetail;
@@ -123,7 +123,7 @@ class ExecStderrTest {
         AgentSynchronizer.builder().store(directory.resolve("store")).job("j").build()) {
       Process command = sync.registry().startAgent("w", "", new ProcessBuilder("sleep", "120"));
       try {
-        Internals.admin(sync)
+        InternalAccess.admin(sync)
             .localAgents()
             .recordStderr(command, ErrorDetail.ofStderr("429", Optional.of("HTTP 429")));
 

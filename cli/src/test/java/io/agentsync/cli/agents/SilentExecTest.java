@@ -3,7 +3,7 @@ package io.agentsync.cli.agents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.runner.CommandRegistration;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.ManualTime;
@@ -32,7 +32,7 @@ class SilentExecTest {
   @BeforeEach
   void startCommand() throws IOException {
     exec = AgentSynchronizer.builder().store(store.toString()).time(time).build();
-    Internals.admin(exec).localAgents().actAsExec();
+    InternalAccess.admin(exec).localAgents().actAsExec();
     command = exec.registry().startAgent("worker", "", new ProcessBuilder("cat"));
     registration = new CommandRegistration(exec, "worker", false);
   }

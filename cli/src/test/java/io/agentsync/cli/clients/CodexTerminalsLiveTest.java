@@ -3,7 +3,7 @@ package io.agentsync.cli.clients;
 import static io.agentsync.cli.clients.RealClient.CODEX;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.clients.ScriptedModel.Job;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
@@ -57,7 +57,8 @@ class CodexTerminalsLiveTest {
   void aConversationWhoseWindowWasClosedDuringMeetEndsAsAdvised() {
     Terminal closed = project.open(CODEX, "api");
     closed.begin(CODEX.meet("p", "api", "web", 900));
-    project.await("api waits", () -> Internals.admin(project.store()).syncPointIds().contains("p"));
+    project.await(
+        "api waits", () -> InternalAccess.admin(project.store()).syncPointIds().contains("p"));
     project.shell("tmux kill-session -t " + closed.name());
     String id = project.agent("api").orElseThrow().metadata().get(AgentInfo.CONVERSATION);
 

@@ -4,7 +4,7 @@ import static io.agentsync.testing.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.diagnosis.PlayedAgent.Client;
 import io.agentsync.cli.testing.SwitchedEngine;
 import io.agentsync.cli.testing.Tool;
@@ -161,7 +161,7 @@ class KilledWaiterTest {
     Client process = newProcess();
     if (underExec) {
       AgentSynchronizer exec = newProcess().synchronizer();
-      Internals.admin(exec).localAgents().actAsExec();
+      InternalAccess.admin(exec).localAgents().actAsExec();
       Process command = exec.registry().startAgent("a", "", new ProcessBuilder("cat"));
       killWhileWaiting(process);
       command.destroyForcibly().waitFor();

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SyncListener;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CleanupOptions;
@@ -208,7 +208,7 @@ class NoFalseAlarmsTest {
         random,
         (writer, own) ->
             succeed(
-                Internals.admin(sync)
+                InternalAccess.admin(sync)
                     .localAgents()
                     .tellingCauses(
                         job + "p",
@@ -233,7 +233,7 @@ class NoFalseAlarmsTest {
   /** Spares sync points that have just ended, so that the large journal lives to rotate. */
   private static void cleanUp(AgentSynchronizer sync, Random random) throws InterruptedException {
     Duration age = Duration.ofMillis(random.nextInt(10) == 0 ? 0 : 500);
-    Internals.admin(sync)
+    InternalAccess.admin(sync)
         .cleanup(
             new CleanupOptions(
                 age,

@@ -1,9 +1,9 @@
 package io.agentsync.cli.diagnosis;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SynchronizedAgent;
 import io.agentsync.SynchronizedAgentRegistry;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.diagnosis.GiveUp.Way;
 import io.agentsync.cli.diagnosis.Ledger.Entry;
 import io.agentsync.cli.diagnosis.Ledger.Result;
@@ -385,7 +385,7 @@ final class PlayedAgent {
 
   private void underExec() throws Exception {
     SynchronizedAgentRegistry registry = process.synchronizer().registry();
-    Internals.admin(process.synchronizer()).localAgents().actAsExec();
+    InternalAccess.admin(process.synchronizer()).localAgents().actAsExec();
     Process command = registry.startAgent(name, "", new ProcessBuilder("cat"));
     try {
       runAndCleanUp();
@@ -394,7 +394,7 @@ final class PlayedAgent {
       if (end == End.FAILED) {
         registry.updateAgentStatus(name, AgentStatus.ERROR, "exit code 1");
       } else if (end == End.STOPPED) {
-        Internals.admin(process.synchronizer())
+        InternalAccess.admin(process.synchronizer())
             .localAgents()
             .recordStop(name, 143, ErrorDetail.NONE);
       } else if (end == End.RETURNED) {

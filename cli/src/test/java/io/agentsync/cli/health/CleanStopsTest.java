@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.Agent;
+import io.agentsync.InternalAccess;
 import io.agentsync.Phases;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.health.SiteAgent.Kind;
 import io.agentsync.cli.live.PolledMonitor;
 import io.agentsync.cli.testing.SituationMaker;
@@ -227,7 +227,7 @@ class CleanStopsTest {
   @ParameterizedTest
   @CsvSource({"return, false", "interrupt, true", "advance, true", "close, true"})
   void aJoinedMemberRecordsItsStop(String ending, boolean stopped) throws Exception {
-    try (Agent me = Internals.in(site.operator, Scope.ofJob("j")).agent("a").join()) {
+    try (Agent me = InternalAccess.in(site.operator, Scope.ofJob("j")).agent("a").join()) {
       Phases phases = me.joinPhases(Set.of("a"), "x", "y");
       phases.advance();
       switch (ending) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.testing.Checkout;
 import io.agentsync.cli.testing.Page;
 import io.agentsync.cli.testing.TestHome;
@@ -64,7 +64,7 @@ class CrontabTest {
       points.completed("fresh");
       points.waiting("open");
       assertThat(mails()).isEmpty();
-      assertThat(Internals.admin(points.synchronizer()).syncPointIds())
+      assertThat(InternalAccess.admin(points.synchronizer()).syncPointIds())
           .containsExactly("fresh", "open");
     }
   }

@@ -1,8 +1,8 @@
 package io.agentsync.cli.health;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SynchronizedAgent;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.model.Durability;
 import io.agentsync.model.text.Scope;
 import java.io.IOException;
@@ -55,7 +55,7 @@ public final class EndingAgentsMain {
             .durability(Durability.PROCESS)
             .build()) {
       if (kind == SiteAgent.Kind.BLOCKS) {
-        Internals.in(root, scope)
+        InternalAccess.in(root, scope)
             .agent(name)
             .run(me -> {
               if (team.contains(name)) {
@@ -64,7 +64,7 @@ public final class EndingAgentsMain {
               throw errorAfter(work, directory);
             });
       } else {
-        new SynchronizedAgent(name, Internals.in(root, scope)) {
+        new SynchronizedAgent(name, InternalAccess.in(root, scope)) {
           @Override
           protected boolean validateConfig() {
             return true;

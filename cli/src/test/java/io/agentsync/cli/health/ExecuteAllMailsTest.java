@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Agents;
+import io.agentsync.InternalAccess;
 import io.agentsync.SynchronizedAgent;
 import io.agentsync.SynchronizerBuilder;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.testing.LocalEnsemble;
 import io.agentsync.cli.testing.LocalPostgres;
 import io.agentsync.cli.testing.Tool;
@@ -60,7 +60,7 @@ class ExecuteAllMailsTest {
     protected Map<String, Object> run() throws Exception {
       if (!fails) {
         // The same failure at the same ID is mailed only once for all jobs and runs.
-        String id = DRAFTS.get(Internals.admin(sync).scope().run().orElse(""));
+        String id = DRAFTS.get(InternalAccess.admin(sync).scope().run().orElse(""));
         return Map.of("met", meet(id, TEAM).orThrow().success());
       }
       while (sync.listActiveSyncPoints().stream()

@@ -3,7 +3,7 @@ package io.agentsync.cli.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.live.PolledMonitor;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.ErrorDetail;
@@ -54,7 +54,7 @@ class HeldUpProblemsTest {
   @BeforeEach
   void open() {
     sync = AgentSynchronizer.builder().store(directory.resolve("store")).time(time).build();
-    Internals.admin(sync).localAgents().actAsExec();
+    InternalAccess.admin(sync).localAgents().actAsExec();
   }
 
   @AfterEach
@@ -291,8 +291,8 @@ class HeldUpProblemsTest {
   private void exit(String agent, int code, ErrorDetail detail) {
     Process command = Objects.requireNonNull(commands.get(agent));
     command.destroyForcibly().onExit().join();
-    Internals.admin(sync).localAgents().recordExit(agent, code, detail);
-    var _ = Internals.admin(sync).localAgents().handOver(command);
+    InternalAccess.admin(sync).localAgents().recordExit(agent, code, detail);
+    var _ = InternalAccess.admin(sync).localAgents().handOver(command);
   }
 
   /** Returns the ID in each line about a problem. */

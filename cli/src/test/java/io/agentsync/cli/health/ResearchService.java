@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.Durability;
@@ -137,7 +137,7 @@ final class ResearchService implements AutoCloseable {
     void isCanceled() throws Exception {
       try (view) {
         deliver();
-        Internals.admin(view).job().cancelOwn(Optional.of("the user left"));
+        InternalAccess.admin(view).job().cancelOwn(Optional.of("the user left"));
       }
     }
 

@@ -3,7 +3,7 @@ package io.agentsync.cli.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.SwitchedEngine;
 import io.agentsync.cli.testing.Tool;
@@ -111,7 +111,7 @@ final class Site implements AutoCloseable {
       case "without" -> hasPhases = false;
       case "in" -> {
         scope = Scope.ofJob(words.get(2));
-        view = Internals.in(operator, scope);
+        view = InternalAccess.in(operator, scope);
       }
       case "work" -> work();
       case "unwatched" -> pass(Durations.parse(words.get(1)).orElseThrow());
@@ -275,7 +275,7 @@ final class Site implements AutoCloseable {
               && PhaseMarks.firstLineup(files, first)
                   .filter(it -> it.guests().contains(applicant))
                   .isPresent();
-      return Internals.admin(view).reports().agents().agents().stream()
+      return InternalAccess.admin(view).reports().agents().agents().stream()
               .anyMatch(it -> it.name().id().equals(applicant) && it.application().isPresent())
           && !guestList.guests().contains(applicant)
           && !isInFirstLineup

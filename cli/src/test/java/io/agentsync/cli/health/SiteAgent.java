@@ -2,10 +2,10 @@ package io.agentsync.cli.health;
 
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.Phases;
 import io.agentsync.SynchronizedAgent;
 import io.agentsync.SynchronizedAgentRegistry;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.runner.CommandRegistration;
 import io.agentsync.cli.runner.StopSignal;
 import io.agentsync.cli.testing.SwitchedEngine;
@@ -99,7 +99,7 @@ final class SiteAgent {
     this.time = time;
     this.signal = new StopSignal(time);
     this.root = store.apply(killed);
-    this.sync = Internals.in(root, scope);
+    this.sync = InternalAccess.in(root, scope);
     thread.setDaemon(true);
     thread.start();
   }
@@ -172,7 +172,7 @@ final class SiteAgent {
     SynchronizedAgentRegistry registry = sync.registry();
     announce = (action, time) -> registry.updateAgentStatus(name, AgentStatus.ACTIVE, action, time);
     report = action -> registry.updateAgentStatus(name, AgentStatus.ACTIVE, action);
-    Internals.admin(sync).localAgents().actAsExec();
+    InternalAccess.admin(sync).localAgents().actAsExec();
     Process command =
         registry.startAgent(name, "", new ProcessBuilder("sh", "-c", "read c; exit $c"));
     try {

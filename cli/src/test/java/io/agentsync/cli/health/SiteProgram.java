@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
 import io.agentsync.admin.JobCommands;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.testing.SwitchedEngine;
 import io.agentsync.internal.command.CommandFailure;
 import io.agentsync.internal.command.ProgramCommand;
@@ -92,7 +92,7 @@ record SiteProgram(Site site, AgentSynchronizer process, AtomicBoolean killed, S
 
   private void exitAfter(Runnable work) {
     try (JobCommands tool =
-        Internals.admin(Internals.in(process, Scope.ofJob(id))).job().commands()) {
+        InternalAccess.admin(InternalAccess.in(process, Scope.ofJob(id))).job().commands()) {
       assertThatThrownBy(() -> tool.resume(new FailingScript(work)))
           .isInstanceOf(CommandFailure.class);
     }

@@ -1,7 +1,7 @@
 package io.agentsync.cli.health;
 
+import io.agentsync.InternalAccess;
 import io.agentsync.Phases;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.health.ExpectedAlarms.Fault;
 import io.agentsync.cli.live.PolledMonitor;
 import io.agentsync.cli.testing.ProblemCounts;
@@ -246,7 +246,8 @@ final class StoryRun {
     if (hadTrouble) {
       Tool.Ran nagios = run("stats -o nagios");
       require(alarm == (nagios.code() != 0), Property.AGREEMENT, "Nagios gets " + nagios);
-      Map<String, Long> counts = ProblemCounts.in(site.checker, Internals.admin(site.operator));
+      Map<String, Long> counts =
+          ProblemCounts.in(site.checker, InternalAccess.admin(site.operator));
       require(
           Set.copyOf(counts.values()).size() == 1, Property.AGREEMENT, "the counts are " + counts);
     }

@@ -3,9 +3,9 @@ package io.agentsync.cli.health;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.agentsync.InternalAccess;
 import io.agentsync.Phases;
 import io.agentsync.SynchronizedAgent;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.ManualTime;
@@ -180,7 +180,7 @@ class TeamRoundsTest {
 
   private void writeWith(String agent, String other, int lastRound) {
     try {
-      Internals.in(site.operator, Scope.ofJob("j"))
+      InternalAccess.in(site.operator, Scope.ofJob("j"))
           .agent(agent)
           .run(me -> {
             Phases phases = me.joinPhases(Set.of(other), "draft");
@@ -231,7 +231,7 @@ class TeamRoundsTest {
   }
 
   private void writeAlone(int rounds, Object payload) throws Exception {
-    Internals.in(site.operator, Scope.ofJob("j"))
+    InternalAccess.in(site.operator, Scope.ofJob("j"))
         .agent("writer")
         .run(me -> {
           Phases phases = me.joinPhases(Set.of("writer"), "draft");

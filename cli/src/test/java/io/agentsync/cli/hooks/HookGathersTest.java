@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathering;
 import io.agentsync.Gathers;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.testing.Page;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.WorkerFailure;
@@ -44,7 +44,7 @@ class HookGathersTest {
   void checkIn() {
     sync = AgentSynchronizer.open(store);
     gathers = sync.gathers();
-    Internals.admin(sync)
+    InternalAccess.admin(sync)
         .localAgents()
         .registerConversation("c", Optional.of("s"), "client", ProcessHandle.current());
   }
@@ -170,8 +170,8 @@ class HookGathersTest {
 
   private AgentSynchronizer moveToJob(String id) {
     sync.registry().deregisterAgent("c");
-    AgentSynchronizer job = Internals.in(sync, Scope.ofJob(id));
-    Internals.admin(job)
+    AgentSynchronizer job = InternalAccess.in(sync, Scope.ofJob(id));
+    InternalAccess.admin(job)
         .localAgents()
         .registerConversation("c", Optional.of("s"), "client", ProcessHandle.current());
     gathers = job.gathers();
@@ -189,7 +189,7 @@ class HookGathersTest {
   @Test
   void job01_aWorkerIsNotRemindedOfAWaitOutsideItsJob() throws Exception {
     poll(lead("lead").from("c"));
-    gathers = Internals.in(sync, Scope.ofJob("other")).gathers();
+    gathers = InternalAccess.in(sync, Scope.ofJob("other")).gathers();
     poll(lead("lead").from("c"));
     AgentSynchronizer job = moveToJob("j");
     assertThat(endTurn()).isEmpty();
@@ -201,7 +201,7 @@ class HookGathersTest {
     AgentSynchronizer job = moveToJob("j");
     gathers.fail("found", "c", WorkerFailure.reported("broken"));
     assertThat(lead("lead").from("c").awaitOutcome().success()).isFalse();
-    Internals.admin(job).job().reopen(Optional.empty(), false);
+    InternalAccess.admin(job).job().reopen(Optional.empty(), false);
     poll(lead("lead").from("c"));
     assertThat(endTurn()).contains("call deliver now");
   }

@@ -2,7 +2,7 @@ package io.agentsync.cli.hooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.testing.Page;
 import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
@@ -138,7 +138,7 @@ class HookScriptTest {
   }
 
   private void converse(String agent, Optional<String> id) {
-    Internals.admin(points.synchronizer())
+    InternalAccess.admin(points.synchronizer())
         .localAgents()
         .registerConversation(agent, id, "client", client.toHandle());
   }

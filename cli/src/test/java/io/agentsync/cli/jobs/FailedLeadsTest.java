@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.testing.AnswerSchema;
 import io.agentsync.cli.testing.QuickStore;
 import io.agentsync.cli.testing.SituationClock;
@@ -51,7 +51,7 @@ class FailedLeadsTest {
 
   private AgentSynchronizer in(String id, boolean job) {
     clock.pass(Duration.ofSeconds(1));
-    return Internals.in(sync, new Scope(Optional.of(id), job));
+    return InternalAccess.in(sync, new Scope(Optional.of(id), job));
   }
 
   private static void fail(AgentSynchronizer scope) {

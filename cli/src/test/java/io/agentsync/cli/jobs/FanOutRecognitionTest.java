@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +43,7 @@ class FanOutRecognitionTest {
   private boolean isFanOut() {
     try (AgentSynchronizer sync = AgentSynchronizer.open(store.toString());
         SyncJob job = sync.job("j")) {
-      return Internals.admin(job.synchronizer()).stage("review").isPresent();
+      return InternalAccess.admin(job.synchronizer()).stage("review").isPresent();
     }
   }
 

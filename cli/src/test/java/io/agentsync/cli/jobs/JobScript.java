@@ -3,8 +3,8 @@ package io.agentsync.cli.jobs;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.FanOut;
 import io.agentsync.Gathering;
+import io.agentsync.InternalAccess;
 import io.agentsync.SynchronizerBuilder;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.testing.SituationClock;
 import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.SituationStep;
@@ -142,7 +142,7 @@ final class JobScript implements AutoCloseable {
       }
       case "poll" -> poll(scope, step);
       case "declare" ->
-          Internals.in(service, scope)
+          InternalAccess.in(service, scope)
               .createSyncPoint(step.word(1), Set.copyOf(names(step.word(2))));
       case "cleanup" -> run(step.arguments());
       case "deliver",
@@ -168,7 +168,7 @@ final class JobScript implements AutoCloseable {
 
   /** Returns whether the store knows about all agents and waits that have ended. */
   private boolean hasCaughtUp(Scope scope) {
-    AgentSynchronizer sync = Internals.in(service, scope);
+    AgentSynchronizer sync = InternalAccess.in(service, scope);
     Set<String> alive = new HashSet<>();
     running().forEach(it -> alive.add(it.name()));
     for (Map.Entry<ScriptedAgent, Wait> wait : waits.entrySet()) {
@@ -201,7 +201,9 @@ final class JobScript implements AutoCloseable {
     return agents.keySet().stream()
         .filter(it -> isRunning(it.scope(), it.name()))
         .map(it ->
-            Internals.in(service, it.scope()).registry().getAgent(nameOf(it.scope(), it.name())))
+            InternalAccess.in(service, it.scope())
+                .registry()
+                .getAgent(nameOf(it.scope(), it.name())))
         .flatMap(Optional::stream)
         .noneMatch(it -> it.liveness() == Liveness.SUSPECT);
   }
@@ -210,9 +212,10 @@ final class JobScript implements AutoCloseable {
     String name = step.word(1);
     boolean waits = step.words().contains("waits");
     return switch (step.word(0)) {
-      case "block" -> ScriptedAgent.block(Internals.in(service, scope), name, step.option("for"));
+      case "block" ->
+          ScriptedAgent.block(InternalAccess.in(service, scope), name, step.option("for"));
       case "subclass" ->
-          ScriptedAgent.subclass(Internals.in(service, scope), name, step.option("for"));
+          ScriptedAgent.subclass(InternalAccess.in(service, scope), name, step.option("for"));
       case "exec" -> ScriptedAgent.exec(() -> open(scope), name, step.option("for"));
       case "java" -> ScriptedAgent.resume(service, scope.job().orElseThrow(), waits);
       case "shell" -> ScriptedAgent.script(() -> open(scope), scope.job().orElseThrow(), waits);
@@ -282,7 +285,7 @@ final class JobScript implements AutoCloseable {
     String id = step.word(2);
     Map<String, ScriptedAgent> team = new LinkedHashMap<>();
     names(step.word(3)).forEach(name -> team.put(name, new ScriptedAgent()));
-    AgentSynchronizer sync = Internals.in(service, scope);
+    AgentSynchronizer sync = InternalAccess.in(service, scope);
     FanOut<String, Object> all =
         service
             .job(scope.run().orElseThrow())
@@ -318,7 +321,7 @@ final class JobScript implements AutoCloseable {
   }
 
   private GatherStatus gather(Scope scope, String id) {
-    return Internals.in(service, scope).gathers().status(id).orElseThrow();
+    return InternalAccess.in(service, scope).gathers().status(id).orElseThrow();
   }
 
   /** Sets a gather's plan and deadline, as a lead does that will come back later. */
@@ -368,7 +371,7 @@ final class JobScript implements AutoCloseable {
   }
 
   private boolean continues(Wait wait) throws InterruptedException {
-    AgentSynchronizer sync = Internals.in(service, wait.scope());
+    AgentSynchronizer sync = InternalAccess.in(service, wait.scope());
     Optional<GatherStatus> gather = sync.gathers().status(wait.id());
     SyncStatus point = gather.isPresent() ? gather.get().point() : sync.getSyncStatus(wait.id());
     if (point.open() && point.deadline().filter(clock.now().wall()::isAfter).isPresent()) {
@@ -380,7 +383,7 @@ final class JobScript implements AutoCloseable {
   }
 
   private boolean isRecorded(Wait wait) {
-    AgentSynchronizer sync = Internals.in(service, wait.scope());
+    AgentSynchronizer sync = InternalAccess.in(service, wait.scope());
     Optional<GatherStatus> gather = sync.gathers().status(wait.id());
     SyncStatus point = gather.isPresent() ? gather.get().point() : sync.getSyncStatus(wait.id());
     return point.open()

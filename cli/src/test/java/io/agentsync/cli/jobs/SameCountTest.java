@@ -2,7 +2,7 @@ package io.agentsync.cli.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.testing.ProblemCounts;
 import io.agentsync.model.text.Scope;
 import io.agentsync.testing.NeedsProc;
@@ -91,6 +91,6 @@ class SameCountTest {
   }
 
   private static Map<String, Long> counts(JobScript script) {
-    return ProblemCounts.in(script.tool(), Internals.admin(script.service()));
+    return ProblemCounts.in(script.tool(), InternalAccess.admin(script.service()));
   }
 }

@@ -3,10 +3,10 @@ package io.agentsync.cli.jobs;
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathering;
+import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
 import io.agentsync.SynchronizedAgent;
 import io.agentsync.admin.JobCommands;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.internal.command.CommandFailure;
 import io.agentsync.internal.command.ProgramCommand;
 import io.agentsync.model.Delivery;
@@ -134,7 +134,9 @@ final class ScriptedAgent {
         () -> {
           try (AgentSynchronizer tool = sessions.get();
               JobCommands own =
-                  Internals.admin(Internals.in(tool, Scope.ofJob(job))).job().commands()) {
+                  InternalAccess.admin(InternalAccess.in(tool, Scope.ofJob(job)))
+                      .job()
+                      .commands()) {
             own.resume(agent.new Script(tool, sessions));
             return 0;
           }
@@ -243,7 +245,7 @@ final class ScriptedAgent {
     } else {
       WorkerFailure failure = WorkerFailure.exited(code, "exited with code " + code);
       gather.ifPresent(id -> exec.gathers().fail(id, name, failure));
-      Internals.admin(exec).localAgents().recordExit(name, code, ErrorDetail.STDERR_NOT_KEPT);
+      InternalAccess.admin(exec).localAgents().recordExit(name, code, ErrorDetail.STDERR_NOT_KEPT);
     }
   }
 

@@ -3,9 +3,9 @@ package io.agentsync.cli.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.Reports;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.live.NewProblems.Notification;
 import io.agentsync.internal.alert.ProblemKey;
 import io.agentsync.model.AgentStatus;
@@ -48,15 +48,15 @@ class NewProblemsTest {
   }
 
   private List<Notification> poll() {
-    Reports reports = Internals.admin(store).reports().inOnePass();
+    Reports reports = InternalAccess.admin(store).reports().inOnePass();
     HealthCheck check = HealthCheck.usual(now);
     StoreReport found = reports.report(check);
     return problems.check(reports.health().checkResult(check, found, found.hidden()));
   }
 
   private void fail(Scope job, String agent) {
-    Internals.in(store, job).registry().registerAgent(agent, "", Set.of());
-    Internals.in(store, job).registry().updateAgentStatus(agent, AgentStatus.ERROR, "no key");
+    InternalAccess.in(store, job).registry().registerAgent(agent, "", Set.of());
+    InternalAccess.in(store, job).registry().updateAgentStatus(agent, AgentStatus.ERROR, "no key");
   }
 
   private void timeOut(String id) {

@@ -3,7 +3,7 @@ package io.agentsync.cli.screens;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.monitor.MonitorState;
 import io.agentsync.cli.monitor.MonitorView;
 import io.agentsync.cli.monitor.PollResult;
@@ -300,7 +300,7 @@ class GatherScreensTest {
   private PollResult.Snapshot snapshot() {
     try (AgentSynchronizer sync =
         AgentSynchronizer.builder().store(directory.toString()).time(ScreenStore.TIME).build()) {
-      StoreReport survey = Internals.admin(sync).reports().survey();
+      StoreReport survey = InternalAccess.admin(sync).reports().survey();
       return new PollResult.Snapshot(
           ScreenStore.NOW, survey, List.of(), ProgressMark.NONE, Optional.empty());
     }

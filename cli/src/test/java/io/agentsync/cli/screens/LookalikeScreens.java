@@ -6,9 +6,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.HealthReports;
 import io.agentsync.admin.Reports;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.monitor.MonitorState;
 import io.agentsync.cli.monitor.MonitorView;
 import io.agentsync.cli.monitor.PollResult;
@@ -153,7 +153,7 @@ final class LookalikeScreens {
     String lines = String.join("\n", inputs);
     call(running, lines, Tool.plus(fanout, FAILS, "sh", text("stderr")));
     call(running, "", Tool.plus(step, FAILS, "sh", text("stderr")));
-    for (WaitStatus wait : Internals.admin(observer).reports().survey().points()) {
+    for (WaitStatus wait : InternalAccess.admin(observer).reports().survey().points()) {
       wait.stage().ifPresent(it -> libraryNames.addAll(it.workers()));
     }
   }
@@ -168,8 +168,9 @@ final class LookalikeScreens {
     jobs.add("batch-job");
     for (String job : jobs) {
       OF_A_JOB.forEach(it -> call(running, it + " --job " + job));
-      try (AgentSynchronizer inJob = Internals.in(observer, Scope.ofJob(job))) {
-        WaitDiagnosis diagnosis = Grouping.events(Internals.admin(inJob).reports().diagnose(STAGE));
+      try (AgentSynchronizer inJob = InternalAccess.in(observer, Scope.ofJob(job))) {
+        WaitDiagnosis diagnosis =
+            Grouping.events(InternalAccess.admin(inJob).reports().diagnose(STAGE));
         for (String worker : diagnosis.point().stage().orElseThrow().workers()) {
           call(running, "explain --job %s --agent %s".formatted(job, worker));
         }
@@ -270,7 +271,7 @@ final class LookalikeScreens {
 
   private void addHealth(AgentSynchronizer observer) {
     HealthReports.Details details =
-        HealthReports.details(Internals.admin(observer), Duration.ofDays(1));
+        HealthReports.details(InternalAccess.admin(observer), Duration.ofDays(1));
     add("the health's causes", String.join("\n", details.causes()));
     add("the health's failures", String.join("\n", details.failures()));
   }
@@ -299,7 +300,7 @@ final class LookalikeScreens {
   }
 
   private PollResult snapshot(AgentSynchronizer observer, Optional<WaitDiagnosis> diagnosis) {
-    Reports reports = Internals.admin(observer).reports().inOnePass();
+    Reports reports = InternalAccess.admin(observer).reports().inOnePass();
     return new PollResult.Snapshot(
         clock.now().wall(), reports.survey(), reports.agents().agents(), diagnosis);
   }

@@ -5,8 +5,8 @@ import static io.agentsync.cli.testing.SituationMaker.until;
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.FanOut;
+import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.testing.SituationClock;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
@@ -157,7 +157,7 @@ final class LookalikeStore implements AutoCloseable {
 
   /** Lets agents of a user's own fail under some names, and a wait be stuck because of them. */
   void addAgents(Scope scope, List<String> names) {
-    AgentSynchronizer sync = Internals.in(service, scope);
+    AgentSynchronizer sync = InternalAccess.in(service, scope);
     for (String name : names) {
       sync.registry().registerAgent(name, "", Set.of(), Map.of());
       sync.registry()
@@ -200,7 +200,7 @@ final class LookalikeStore implements AutoCloseable {
     Run(String id, Duration timeout, Role... roles) throws Exception {
       clock.pass(Duration.ofMillis(100));
       job = service.job(id);
-      sync = Internals.in(service, Scope.ofJob(id));
+      sync = InternalAccess.in(service, Scope.ofJob(id));
       Map<Role, String> inputs = new ConcurrentHashMap<>();
       Stream.of(roles).forEach(it -> inputs.put(it, text("input")));
       FanOut<Role, String> stage =

@@ -3,8 +3,8 @@ package io.agentsync.cli.screens;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.Reports;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.monitor.MonitorState;
 import io.agentsync.cli.monitor.MonitorView;
 import io.agentsync.cli.monitor.PollResult;
@@ -57,7 +57,7 @@ class LoopingTeamScreensTest {
   }
 
   private PollResult poll() {
-    Reports reports = Internals.admin(store.synchronizer()).reports();
+    Reports reports = InternalAccess.admin(store.synchronizer()).reports();
     return new PollResult.Snapshot(
         Instant.now(), reports.survey(), reports.agents().agents(), Optional.empty());
   }
@@ -73,7 +73,7 @@ class LoopingTeamScreensTest {
   /** Runs a command a while after the first arrival at p. */
   private Ran after(int seconds, String... args) {
     Instant start =
-        Internals.admin(store.synchronizer())
+        InternalAccess.admin(store.synchronizer())
             .reports()
             .status("p")
             .status()

@@ -3,7 +3,7 @@ package io.agentsync.cli.screens;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +51,7 @@ class NarrowScreensTest {
       waitAt("release-notes-are-final", agent, agents, "editor");
     }
     // The registry shows a wait only after the agent's next heartbeat.
-    while (Internals.admin(points.synchronizer()).agents().agents().stream()
+    while (InternalAccess.admin(points.synchronizer()).agents().agents().stream()
         .anyMatch(agent -> agent.waitingAt().isEmpty())) {
       Thread.sleep(20);
     }

@@ -3,7 +3,7 @@ package io.agentsync.cli.screens;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.monitor.MonitorState;
 import io.agentsync.cli.monitor.MonitorView;
@@ -51,11 +51,12 @@ class ScreensTest {
   @ValueSource(ints = {5, 60, 2_000})
   void screensMatchTheReviewedFiles(int points) throws IOException {
     try (AgentSynchronizer store = ScreenStore.of(directory, points)) {
-      StoreReport survey = Internals.admin(store).reports().survey();
-      StoreReport diagnosis = Internals.admin(store).reports().diagnoseAll();
-      List<AgentEntry> agents = Internals.admin(store).reports().agents().agents();
+      StoreReport survey = InternalAccess.admin(store).reports().survey();
+      StoreReport diagnosis = InternalAccess.admin(store).reports().diagnoseAll();
+      List<AgentEntry> agents = InternalAccess.admin(store).reports().agents().agents();
       ProgressMark progress =
-          new ProgressReader(Internals.admin(store).reports(), ScreenStore.NOW).ofAgents(agents);
+          new ProgressReader(InternalAccess.admin(store).reports(), ScreenStore.NOW)
+              .ofAgents(agents);
       PollResult.Snapshot seen =
           new PollResult.Snapshot(
               ScreenStore.NOW,

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.Phases;
 import io.agentsync.admin.Reports;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.monitor.MonitorState;
 import io.agentsync.cli.monitor.MonitorView;
@@ -107,7 +107,7 @@ class TeamScreensTest {
   }
 
   private List<String> monitor() {
-    Reports reports = Internals.admin(sync).reports();
+    Reports reports = InternalAccess.admin(sync).reports();
     Instant now = Instant.now();
     List<AgentEntry> agents = reports.agents().agents();
     MonitorState state =

@@ -3,8 +3,8 @@ package io.agentsync.cli.stores;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SynchronizerBuilder;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import io.agentsync.internal.follow.AgentJournals;
@@ -213,7 +213,9 @@ final class RotatedStore implements AutoCloseable {
     call("causes", sync::causes);
     call("diagnoseAll", sync::diagnoseAll);
     call("statistics", () -> withoutJournals(sync.statistics()));
-    call("timeline", () -> Internals.admin(sync).reports().timeline(Optional.empty()).timeline());
+    call(
+        "timeline",
+        () -> InternalAccess.admin(sync).reports().timeline(Optional.empty()).timeline());
     call("agents", sync.registry()::agents);
     call("getRegistryStats", sync.registry()::getRegistryStats);
   }
@@ -230,7 +232,8 @@ final class RotatedStore implements AutoCloseable {
     run("extend forced 1m --json");
     call(
         "repair",
-        () -> Internals.admin(sync).repair("fails", 4, new SyncRepair.Force(Optional.empty())));
+        () ->
+            InternalAccess.admin(sync).repair("fails", 4, new SyncRepair.Force(Optional.empty())));
     run("withdraw open#5 --agent a --json");
     run("arrive done --agent a --with b --after 2 --json");
     run("heartbeat a");

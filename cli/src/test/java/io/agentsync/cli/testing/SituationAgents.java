@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.Main;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
@@ -264,6 +264,8 @@ final class SituationAgents {
   }
 
   private AgentSynchronizer inRun(SituationStep step) {
-    return step.scope().run().isPresent() ? Internals.in(synchronizer, step.scope()) : synchronizer;
+    return step.scope().run().isPresent()
+        ? InternalAccess.in(synchronizer, step.scope())
+        : synchronizer;
   }
 }

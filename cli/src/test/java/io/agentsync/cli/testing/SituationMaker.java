@@ -1,8 +1,8 @@
 package io.agentsync.cli.testing;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SynchronizerBuilder;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Space;
 import io.agentsync.model.GatherFailedException;
@@ -83,7 +83,7 @@ public final class SituationMaker implements AutoCloseable {
   }
 
   public List<SyncStatus> points() {
-    List<WaitStatus> all = Internals.admin(synchronizer).reports().survey().points();
+    List<WaitStatus> all = InternalAccess.admin(synchronizer).reports().survey().points();
     all.forEach(it -> scopes.put(it.status(), it.scope()));
     return all.stream().map(WaitStatus::status).toList();
   }

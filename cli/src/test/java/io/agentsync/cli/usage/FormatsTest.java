@@ -2,7 +2,7 @@ package io.agentsync.cli.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.Format;
 import io.agentsync.cli.testing.Modes;
 import io.agentsync.cli.testing.Page;
@@ -56,7 +56,7 @@ class FormatsTest {
       assertThat(ran.out()).isEmpty();
       assertThat(ran.err().lines()).hasSize(1);
       assertThat(ran.err()).contains(says);
-      assertThat(Internals.admin(points.synchronizer()).syncPointIds()).containsExactly("p");
+      assertThat(InternalAccess.admin(points.synchronizer()).syncPointIds()).containsExactly("p");
     }
   }
 

@@ -4,7 +4,7 @@ import static io.agentsync.testing.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.SyncOptions;
@@ -128,7 +128,7 @@ class GatherRepairsTest {
   }
 
   private List<String> waitingAgents() {
-    return Internals.admin(sync)
+    return InternalAccess.admin(sync)
         .reports()
         .waitingAgents(Set.of(Scope.NONE))
         .waiting()

@@ -3,7 +3,7 @@ package io.agentsync.cli.waits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
 import java.io.IOException;
@@ -38,7 +38,7 @@ class MissedQuorumTest {
   /** Closes its session, which every later call in this JVM would share. */
   private void start(String agent) throws IOException {
     try (AgentSynchronizer exec = AgentSynchronizer.open(directory.toString())) {
-      Internals.admin(exec).localAgents().actAsExec();
+      InternalAccess.admin(exec).localAgents().actAsExec();
       commands.add(exec.registry().startAgent(agent, "", new ProcessBuilder("cat")));
     }
   }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SynchronizerBuilder;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.report.JobList;
@@ -79,7 +79,7 @@ class JobListRoundTripsTest {
           job.arrive("draft", "lead", Set.of("lead", "writer"), hour);
         });
 
-    JobList list = Internals.admin(store.far()).jobs().since(Instant.EPOCH);
+    JobList list = InternalAccess.admin(store.far()).jobs().since(Instant.EPOCH);
 
     assertThat(store.link.roundTrips())
         .as("round trips, including those for connecting")

@@ -3,8 +3,8 @@ package io.agentsync.postgresql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.Reports;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.evidence.WaitExplainer.Answer;
 import io.agentsync.internal.evidence.WaitExplainer.Wait;
@@ -81,7 +81,7 @@ class JobReadersRoundTripsTest {
   }
 
   private Reports reports() {
-    return Internals.admin(store.far()).reports();
+    return InternalAccess.admin(store.far()).reports();
   }
 
   private <T> T inFewRoundTrips(Supplier<T> read) {

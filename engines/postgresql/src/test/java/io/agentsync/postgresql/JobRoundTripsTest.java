@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.FanOut;
+import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.text.Scope;
@@ -64,16 +64,16 @@ class JobRoundTripsTest {
 
   @Test
   void anotherProcessCannotTakeANameInTheSameJob() {
-    Internals.in(store.far(), JOB).agent("writer").join();
+    InternalAccess.in(store.far(), JOB).agent("writer").join();
 
-    assertThatThrownBy(() -> Internals.in(near, JOB).agent("writer").join())
+    assertThatThrownBy(() -> InternalAccess.in(near, JOB).agent("writer").join())
         .isInstanceOf(AgentConflictException.class);
   }
 
   @Test
   void closingAnAgentLeavesItsSuccessorRegistered() {
-    Agent first = Internals.in(store.far(), JOB).agent("writer").join();
-    AgentSynchronizer other = Internals.in(near, JOB);
+    Agent first = InternalAccess.in(store.far(), JOB).agent("writer").join();
+    AgentSynchronizer other = InternalAccess.in(near, JOB);
     other.registry().deregisterAgent("writer");
     other.agent("writer").join();
 
@@ -96,7 +96,7 @@ class JobRoundTripsTest {
   private long costOfFanOut(int workers, UnaryOperator<FanOut<Integer, String>> options)
       throws InterruptedException {
     String id = "job" + ++jobs;
-    AgentSynchronizer observer = Internals.in(near, Scope.ofJob(id));
+    AgentSynchronizer observer = InternalAccess.in(near, Scope.ofJob(id));
     // Starts that reach the session in time share the lead's requests. This is the worse case.
     AgentSynchronizer far =
         store.far(worker -> {

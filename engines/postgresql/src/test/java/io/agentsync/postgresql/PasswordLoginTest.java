@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.StoreLocation;
 import io.agentsync.SynchronizedAgentRegistry;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
@@ -61,7 +61,7 @@ class PasswordLoginTest {
 
   private static Throwable failureAt(String location) {
     try (AgentSynchronizer sync = AgentSynchronizer.open(location)) {
-      return catchThrowable(Internals.admin(sync)::locationExists);
+      return catchThrowable(InternalAccess.admin(sync)::locationExists);
     }
   }
 
@@ -81,7 +81,7 @@ class PasswordLoginTest {
     try (AgentSynchronizer sync = AgentSynchronizer.open(url)) {
       assertThat(meets(sync)).isTrue();
       assertThat(sync.location()).isEqualTo(location);
-      assertThat(Internals.admin(sync).checkUp().toString()).doesNotContain("hunter2");
+      assertThat(InternalAccess.admin(sync).checkUp().toString()).doesNotContain("hunter2");
     }
   }
 

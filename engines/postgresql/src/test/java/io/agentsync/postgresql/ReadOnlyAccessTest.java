@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.model.Check;
 import io.agentsync.model.ReadOnlyStoreException;
 import io.agentsync.model.SyncOptions;
@@ -61,10 +61,10 @@ class ReadOnlyAccessTest {
     writer.registry().registerAgent("b", "", List.of());
     server.sql("UPDATE %s.session SET process = 1".formatted(name));
 
-    assertThat(Internals.admin(reader).syncPointIds()).containsExactly("p");
+    assertThat(InternalAccess.admin(reader).syncPointIds()).containsExactly("p");
     assertThat(reader.diagnoseSyncIssues("p").status().missing()).containsExactly("b");
-    assertThat(Internals.admin(reader).agents().agents()).hasSize(1);
-    assertThat(Internals.admin(reader).checkUp())
+    assertThat(InternalAccess.admin(reader).agents().agents()).hasSize(1);
+    assertThat(InternalAccess.admin(reader).checkUp())
         .extracting(Check::grade)
         .doesNotContain(Check.Grade.PROBLEM);
   }
@@ -88,7 +88,7 @@ class ReadOnlyAccessTest {
     arriveAndRestrict(restriction);
     writer.gathers().deliver("g", "w", "found");
     assertThat(reader.syncPointIds()).containsExactly("g", "p");
-    assertThat(Internals.admin(reader).reports().diagnose("g").point().gather()).isPresent();
+    assertThat(InternalAccess.admin(reader).reports().diagnose("g").point().gather()).isPresent();
     assertThat(reader.awaitSyncPoint("g", Duration.ofMillis(1))).isEmpty();
     FutureTask<SyncResult> waiting = new FutureTask<>(() -> reader.awaitSyncPoint("g"));
     new Thread(waiting).start();
@@ -106,7 +106,7 @@ class ReadOnlyAccessTest {
   void itGetsAnOutcomeFromTheHistory(Restriction restriction) throws Exception {
     arriveAndRestrict(restriction);
     writer.arrive("p", "b", TEAM, SyncOptions.none());
-    assertThat(Internals.admin(writer).remove("p")).isTrue();
+    assertThat(InternalAccess.admin(writer).remove("p")).isTrue();
 
     assertThat(reader.awaitSyncPoint("p", 1, LONG).orElseThrow().success()).isTrue();
   }

@@ -3,7 +3,7 @@ package io.agentsync.postgresql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,12 +46,12 @@ class ReadOnlyDatabaseTest {
   })
   void onlyARoleThatUsesTheStoreKeepsItWritable(String role, String where, boolean reported) {
     try (AgentSynchronizer monitor = open("agents")) {
-      assertThat(Internals.admin(monitor).writeObstacle()).isEmpty();
+      assertThat(InternalAccess.admin(monitor).writeObstacle()).isEmpty();
 
       sql("CREATE ROLE $ LOGIN %s; ALTER ROLE $ %s SET %s = off".formatted(role, where, SETTING));
       sql("ALTER DATABASE $ SET" + SETTING + " = on");
 
-      assertThat(Internals.admin(monitor).writeObstacle().isPresent()).isEqualTo(reported);
+      assertThat(InternalAccess.admin(monitor).writeObstacle().isPresent()).isEqualTo(reported);
     }
   }
 
@@ -63,7 +63,7 @@ class ReadOnlyDatabaseTest {
         AgentSynchronizer worker = open(name)) {
       worker.registry().registerAgent("a", "", List.of());
 
-      assertThat(Internals.admin(monitor).writeObstacle()).isEmpty();
+      assertThat(InternalAccess.admin(monitor).writeObstacle()).isEmpty();
     }
   }
 
@@ -71,11 +71,11 @@ class ReadOnlyDatabaseTest {
   void itNoticesThatTheSettingWasLifted() {
     sql("ALTER DATABASE $ SET" + SETTING + " = on");
     try (AgentSynchronizer monitor = open("agents")) {
-      assertThat(Internals.admin(monitor).writeObstacle()).isPresent();
+      assertThat(InternalAccess.admin(monitor).writeObstacle()).isPresent();
 
       sql("ALTER DATABASE $ RESET" + SETTING);
 
-      assertThat(Internals.admin(monitor).writeObstacle()).isEmpty();
+      assertThat(InternalAccess.admin(monitor).writeObstacle()).isEmpty();
     }
   }
 }

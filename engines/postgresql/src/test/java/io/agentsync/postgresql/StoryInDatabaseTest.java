@@ -3,8 +3,8 @@ package io.agentsync.postgresql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SynchronizerBuilder;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.report.JobStory;
@@ -44,7 +44,7 @@ class StoryInDatabaseTest {
     if (cleanedUp) {
       store.near().cleanup(CleanupOptions.COMPLETED);
     }
-    var admin = Internals.admin(store.far());
+    var admin = InternalAccess.admin(store.far());
     var summary = admin.jobs().since(Instant.EPOCH).jobs().get(0);
 
     JobStory story = admin.jobs().read(summary.scope());

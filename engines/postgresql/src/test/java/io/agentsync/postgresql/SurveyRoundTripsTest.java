@@ -3,7 +3,7 @@ package io.agentsync.postgresql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Check;
@@ -81,7 +81,7 @@ class SurveyRoundTripsTest {
             50,
             sync -> {
               assertThat(sync.diagnoseAll().syncPoints()).hasSize(SYNC_POINTS);
-              return Internals.admin(sync).agents();
+              return InternalAccess.admin(sync).agents();
             });
   }
 
@@ -123,17 +123,18 @@ class SurveyRoundTripsTest {
             Optional.empty(),
             Duration.ZERO);
     List<Team> teams = List.of(Team.of(Scope.NONE, List.of("a"), Map.of("a", phase)));
-    WaitHistory history = store.within(50, sync -> Internals.admin(sync).reports().statistics());
+    WaitHistory history =
+        store.within(50, sync -> InternalAccess.admin(sync).reports().statistics());
 
     List<Crashes> crashes =
         store.within(
-            20, sync -> Internals.admin(sync).reports().crashes(teams, history, Instant.MIN));
+            20, sync -> InternalAccess.admin(sync).reports().crashes(teams, history, Instant.MIN));
 
     assertThat(crashes).hasSize(MANY).allMatch(it -> it.count() == 2);
   }
 
   private static SyncStatistics stats(AgentSynchronizer sync) {
-    Internals.admin(sync).agents();
+    InternalAccess.admin(sync).agents();
     sync.diagnoseAll();
     return sync.statistics();
   }
@@ -143,7 +144,7 @@ class SurveyRoundTripsTest {
   void timeline(Layout layout) {
     assertThat(
             troubled(layout)
-                .within(50, it -> Internals.admin(it).reports().timeline(Optional.empty()))
+                .within(50, it -> InternalAccess.admin(it).reports().timeline(Optional.empty()))
                 .timeline())
         .isNotEmpty();
   }
@@ -164,7 +165,8 @@ class SurveyRoundTripsTest {
     troubled(layout)
         .within(
             50,
-            sync -> Internals.admin(sync).reports().waitingAgents(Set.of(Scope.NONE)).waiting());
+            sync ->
+                InternalAccess.admin(sync).reports().waitingAgents(Set.of(Scope.NONE)).waiting());
   }
 
   @ParameterizedTest
@@ -194,7 +196,9 @@ class SurveyRoundTripsTest {
   @Test
   void registry() {
     assertThat(
-            troubled(Layout.ONE_SPACE).within(50, sync -> Internals.admin(sync).agents()).agents())
+            troubled(Layout.ONE_SPACE)
+                .within(50, sync -> InternalAccess.admin(sync).agents())
+                .agents())
         .extracting(AgentInfo::liveness)
         .hasSize(MANY)
         .containsOnly(Liveness.DEAD);
@@ -209,7 +213,7 @@ class SurveyRoundTripsTest {
                 .within(
                     50,
                     it ->
-                        Internals.admin(it)
+                        InternalAccess.admin(it)
                             .reports()
                             .activities(
                                 names("dead-").stream()

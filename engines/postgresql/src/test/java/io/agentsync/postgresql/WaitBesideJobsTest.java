@@ -3,7 +3,7 @@ package io.agentsync.postgresql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.internal.evidence.PassedOnFailures;
 import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.evidence.WaitExplainer.Wait;
@@ -50,7 +50,7 @@ class WaitBesideJobsTest {
   void fill() {
     SyncOptions patient = SyncOptions.builder().timeout(Duration.ofHours(1)).build();
     for (Scope scope : List.of(JOB, Scope.NONE)) {
-      AgentSynchronizer sync = Internals.in(store.near(), scope);
+      AgentSynchronizer sync = InternalAccess.in(store.near(), scope);
       sync.registry().registerAgent("lead", "", List.of());
       sync.arrive("draft", "editor", Set.of("editor", "writer"), patient);
       sync.arrive("review", "lead", Set.of("lead", "editor"), patient);
@@ -100,10 +100,10 @@ class WaitBesideJobsTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void diagnosingOneWait(boolean inJob) {
-    AgentSynchronizer sync = Internals.in(store.far(), inJob ? JOB : Scope.NONE);
+    AgentSynchronizer sync = InternalAccess.in(store.far(), inJob ? JOB : Scope.NONE);
 
     assertFewBytes(
-        () -> assertThat(Internals.admin(sync).diagnose("review").status().open()).isTrue());
+        () -> assertThat(InternalAccess.admin(sync).diagnose("review").status().open()).isTrue());
   }
 
   @Test
@@ -126,7 +126,7 @@ class WaitBesideJobsTest {
 
   @Test
   void listingTheAgentsOfAJob() {
-    AgentSynchronizer sync = Internals.in(store.far(), JOB);
+    AgentSynchronizer sync = InternalAccess.in(store.far(), JOB);
 
     assertFewBytes(() -> assertThat(sync.registry().getActiveAgents()).containsExactly("lead"));
   }

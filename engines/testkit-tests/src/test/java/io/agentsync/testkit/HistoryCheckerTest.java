@@ -4,7 +4,7 @@ import static io.agentsync.testkit.Records.POINT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.CleanupOptions;
@@ -40,7 +40,7 @@ class HistoryCheckerTest {
       for (int i = 0; i < 3; i++) {
         complete(synchronizer);
         if (i == 0) {
-          assertThat(Internals.admin(synchronizer).cleanup(CleanupOptions.COMPLETED).removed())
+          assertThat(InternalAccess.admin(synchronizer).cleanup(CleanupOptions.COMPLETED).removed())
               .isNotEmpty();
         }
       }
@@ -115,7 +115,7 @@ class HistoryCheckerTest {
     List<byte[]> first = new ArrayList<>();
     store.history(POINT, journal -> journal.read().forEach(entry -> first.add(entry.bytes())));
     try (AgentSynchronizer synchronizer = AgentSynchronizer.open(location)) {
-      assertThat(Internals.admin(synchronizer).cleanup(CleanupOptions.COMPLETED).removed())
+      assertThat(InternalAccess.admin(synchronizer).cleanup(CleanupOptions.COMPLETED).removed())
           .isNotEmpty();
     }
     store.create(POINT).append(first);

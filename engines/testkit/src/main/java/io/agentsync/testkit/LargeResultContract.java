@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.FanOut;
 import io.agentsync.Gathers;
+import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
@@ -224,7 +224,7 @@ public interface LargeResultContract extends StoreOfTest {
       job.reopen();
       List<String> notes = new CopyOnWriteArrayList<>();
 
-      Internals.admin(job.synchronizer())
+      InternalAccess.admin(job.synchronizer())
           .localAgents()
           .courier("g", "a", notes::add)
           .deliver(large);
@@ -264,7 +264,7 @@ public interface LargeResultContract extends StoreOfTest {
   }
 
   private static Check resultsCheck(AgentSynchronizer sync) {
-    return Internals.admin(sync).checkUp().stream()
+    return InternalAccess.admin(sync).checkUp().stream()
         .filter(it -> it.name().equals("results"))
         .findFirst()
         .orElseThrow();

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.HealthReports;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.testkit.ReplicatedService.Replica;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,7 +67,7 @@ public interface ServiceContract {
 
       assertThat(service.repeatedCalls()).isEmpty();
       try (AgentSynchronizer sync = AgentSynchronizer.open(location())) {
-        assertThat(HealthReports.details(Internals.admin(sync), Duration.ofDays(1)).failures())
+        assertThat(HealthReports.details(InternalAccess.admin(sync), Duration.ofDays(1)).failures())
             .isEmpty();
       }
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.SpecConflictException;
@@ -190,7 +190,7 @@ public interface SyncPointContract extends StoreOfTest {
             }
           });
       waiter.start();
-      assertThat(Eventually.so(() -> !Internals.admin(sync).survey().syncPoints().isEmpty()))
+      assertThat(Eventually.so(() -> !InternalAccess.admin(sync).survey().syncPoints().isEmpty()))
           .isTrue();
       waiter.interrupt();
       waiter.join();
@@ -325,7 +325,7 @@ public interface SyncPointContract extends StoreOfTest {
     }
     for (int i = 0; i < 2; i++) {
       try (AgentSynchronizer cleaner = synchronizer()) {
-        Internals.admin(cleaner).cleanup(cleanups);
+        InternalAccess.admin(cleaner).cleanup(cleanups);
       }
     }
     try (AgentSynchronizer next = synchronizer()) {

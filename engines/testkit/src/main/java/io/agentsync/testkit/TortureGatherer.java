@@ -3,8 +3,8 @@ package io.agentsync.testkit;
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathering;
+import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.internal.delivery.Courier;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentSyncException;
@@ -131,7 +131,7 @@ final class TortureGatherer {
 
   /** Gives a receipt for every second delivery, which the API would turn into an exception. */
   private static Courier courier(TortureJob job, AgentSynchronizer view, String worker) {
-    return Internals.admin(view).localAgents().courier(job.id(), worker, note -> {});
+    return InternalAccess.admin(view).localAgents().courier(job.id(), worker, note -> {});
   }
 
   /** Returns a result that differs from every other. */
@@ -218,6 +218,6 @@ final class TortureGatherer {
   }
 
   private static int largestResult(AgentSynchronizer sync) {
-    return Internals.admin(sync).localAgents().largestResult();
+    return InternalAccess.admin(sync).localAgents().largestResult();
   }
 }

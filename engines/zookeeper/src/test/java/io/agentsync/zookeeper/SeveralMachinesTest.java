@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.Liveness;
@@ -94,7 +94,7 @@ class SeveralMachinesTest {
   void r02_aHeartbeatCountsOnEveryMachine(int first) {
     machine(first).sync().registry().registerUnattended("writer", "worker", List.of());
 
-    assertThat(Internals.admin(machine(first + 1).sync()).agents().agents())
+    assertThat(InternalAccess.admin(machine(first + 1).sync()).agents().agents())
         .extracting(AgentInfo::liveness)
         .containsExactly(Liveness.ALIVE);
   }

@@ -3,7 +3,7 @@ package io.agentsync.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.evidence.WaitExplainer.Wait;
 import io.agentsync.internal.follow.SyncPointReader;
@@ -59,7 +59,7 @@ class WaitAmongJobsTest {
   void fill() {
     SyncOptions patient = SyncOptions.builder().timeout(Duration.ofHours(1)).build();
     for (Scope scope : scopes()) {
-      Internals.in(sync, scope).arrive("review", "lead", Set.of("lead", "absent"), patient);
+      InternalAccess.in(sync, scope).arrive("review", "lead", Set.of("lead", "absent"), patient);
     }
     // Otherwise this process would compete with the tests for the server.
     sync.close();

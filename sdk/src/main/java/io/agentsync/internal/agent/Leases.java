@@ -6,7 +6,7 @@ import io.agentsync.internal.session.AgentLease;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.synchronizer.OtherProjects;
 import io.agentsync.internal.synchronizer.ScopeContext;
-import io.agentsync.model.access.Arguments;
+import io.agentsync.model.InternalModel;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,11 +61,11 @@ public record Leases(ScopeContext context) {
 
   public static Profile profile(
       String role, Collection<String> capabilities, Map<String, String> metadata) {
-    Arguments.requireAll("metadata", Arguments.require("metadata", metadata).keySet());
-    Arguments.requireAll("metadata", metadata.values());
+    InternalModel.requireAll("metadata", InternalModel.require("metadata", metadata).keySet());
+    InternalModel.requireAll("metadata", metadata.values());
     return new Profile(
-        Arguments.require("role", role),
-        Set.copyOf(Arguments.requireAll("capabilities", capabilities)),
+        InternalModel.require("role", role),
+        Set.copyOf(InternalModel.requireAll("capabilities", capabilities)),
         metadata);
   }
 }

@@ -24,8 +24,8 @@ import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.TimeSource;
-import io.agentsync.model.access.Arguments;
 import io.agentsync.model.text.Scope;
 import java.io.IOException;
 import java.time.Instant;
@@ -110,7 +110,7 @@ public final class StartedCommands {
       ProcessBuilder builder,
       Consumer<Delivery> started)
       throws IOException {
-    Arguments.require("started", started);
+    InternalModel.require("started", started);
     // A registration would renew a past job, even if the command is then not run (JOB-8).
     boolean startsFirst = courier.isInPastJob();
     if (startsFirst) {
@@ -119,7 +119,7 @@ public final class StartedCommands {
     Profile profile =
         Leases.profile(role, capabilities, Map.of())
             .assigned(Optional.of(new Assignment(scope.run(), Optional.of(courier.gatherId()))));
-    Arguments.require("command", builder);
+    InternalModel.require("command", builder);
     JournalName agent = AgentJournals.of(scope, courier.worker());
     Optional<AgentProcess> self = ProcessTable.describe(ProcessHandle.current().pid());
     handle.session().agents().held().hold(agent, self, profile::or);

@@ -13,12 +13,12 @@ import io.agentsync.internal.syncpoint.WatchOperation;
 import io.agentsync.internal.syncpoint.WithdrawOperation;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.UnknownSyncPointException;
-import io.agentsync.model.access.Arguments;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
 import java.util.Optional;
@@ -207,7 +207,7 @@ public final class Barriers {
   /** Returns the sync point of an arrival, ready for the round that the arrival states. */
   private JournalName pointFor(String syncId, SyncOptions options) {
     JournalName point = context.point(syncId);
-    int round = Arguments.require("options", options).round().orElse(0);
+    int round = InternalModel.require("options", options).round().orElse(0);
     if (round >= KeptRounds.FIRST_KEPT && context.run().isPresent() && !context.scope().isJob()) {
       // A cleanup leaves the tombstone of a sync point that this process is still using.
       boolean inUse = context.session().workers.all().containsKey(point);

@@ -4,10 +4,10 @@ import io.agentsync.internal.session.SpecCache;
 import io.agentsync.internal.synchronizer.EnvironmentVariables;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.Spec;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncOptions;
-import io.agentsync.model.access.Arguments;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -46,7 +46,7 @@ final class ExpectedSpecs {
   Optional<Spec> ofArrival(String agent, Set<String> agents, SyncOptions options) {
     Names.require("agent ID", agent);
     requireRunForRound(options);
-    return Arguments.require("agents", agents).isEmpty()
+    return InternalModel.require("agents", agents).isEmpty()
         ? Optional.empty()
         : Optional.of(of(agent, agents, options, ARRIVAL_TIMEOUT));
   }
@@ -64,7 +64,7 @@ final class ExpectedSpecs {
   }
 
   void requireRunForRound(SyncOptions options) {
-    if (Arguments.require("options", options).round().isPresent() && run.isEmpty()) {
+    if (InternalModel.require("options", options).round().isPresent() && run.isEmpty()) {
       throw new InvalidRequestException(
           "Round %d was specified, but rounds require a job or a run. Use job(...), or set a run with builder().run(...) or the environment variable %s."
               .formatted(options.round().get(), EnvironmentVariables.RUN));
@@ -72,7 +72,7 @@ final class ExpectedSpecs {
   }
 
   private static CompletionRule rule(SyncOptions options) {
-    return Arguments.require("options", options).quorum().isPresent()
+    return InternalModel.require("options", options).quorum().isPresent()
         ? CompletionRule.quorum(options.quorum().getAsInt())
         : CompletionRule.ALL;
   }

@@ -1,7 +1,7 @@
 package io.agentsync.internal.codec;
 
 import io.agentsync.model.ErrorDetail;
-import io.agentsync.model.access.ModelInternals;
+import io.agentsync.model.InternalModel;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -54,7 +54,7 @@ public final class CompactCodec {
     }
 
     ErrorDetail restored() {
-      return ModelInternals.errorDetail(line, stderr, notKept, root, frames);
+      return InternalModel.errorDetail(line, stderr, notKept, root, frames);
     }
   }
 

@@ -1,7 +1,7 @@
 package io.agentsync.internal.codec;
 
 import io.agentsync.model.ErrorDetail;
-import io.agentsync.model.access.ModelInternals;
+import io.agentsync.model.InternalModel;
 import java.util.Map;
 
 /** Converts the field {@code detail}, which accompanies a failure. */
@@ -15,7 +15,7 @@ final class ErrorDetailCodec {
     }
     FieldReader in = FieldReader.of(fields);
     try {
-      return ModelInternals.errorDetail(
+      return InternalModel.errorDetail(
           in.optionalText("errorLine").orElse(""),
           in.optionalText("stderr").orElse(""),
           in.optionalFlag("stderrNotKept"),

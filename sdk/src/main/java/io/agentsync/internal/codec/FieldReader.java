@@ -4,10 +4,10 @@ import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.model.Domain;
 import io.agentsync.model.Durations;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
-import io.agentsync.model.access.Timeouts;
 import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
@@ -335,7 +335,7 @@ abstract class FieldReader {
 
   private static Duration timeout(long millis) throws DamagedRecordException {
     try {
-      return Timeouts.require(Duration.ofMillis(millis));
+      return InternalModel.requireTimeout(Duration.ofMillis(millis));
     } catch (InvalidRequestException e) {
       throw new DamagedRecordException(
           "has a timeout that is out of range: " + Durations.format(Duration.ofMillis(millis)));

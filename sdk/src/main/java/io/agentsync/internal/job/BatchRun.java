@@ -6,9 +6,9 @@ import io.agentsync.internal.delivery.DelayedWrites;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.model.Gathered;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.StoreException;
-import io.agentsync.model.access.Timeouts;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -34,7 +34,7 @@ public final class BatchRun {
             (me, index) -> worker.run(me.name, index));
     runner.namedBy(plan.inputs().stream().map(CommandBatch.Input::displayName).toList());
     runner.atATime(plan.atATime());
-    runner.eachWithin(Timeouts.require(plan.timeout()));
+    runner.eachWithin(InternalModel.requireTimeout(plan.timeout()));
     plan.atLeast().ifPresent(results -> runner.addOption(it -> it.atLeast(results)));
     batch.onResult().ifPresent(runner::onResult);
     if (empty) {

@@ -11,7 +11,7 @@ import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
-import io.agentsync.model.access.ModelInternals;
+import io.agentsync.model.InternalModel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -63,7 +63,7 @@ record FanOutAgents(ScopeContext context, String gatherId, int threads) {
     try {
       leases.addAll(new Leases(context).leaseAll(profiles));
     } catch (AgentConflictException e) {
-      throw ModelInternals.ofFanOut(e, gatherId, context.scope().id());
+      throw InternalModel.ofFanOut(e, gatherId, context.scope().id());
     }
     List<AgentLease> queued = leases.stream().skip(1L + Math.max(first, threads)).toList();
     AgentLease.updateAll(queued, AgentStatus.INACTIVE, "queued");

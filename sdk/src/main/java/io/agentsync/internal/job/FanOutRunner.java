@@ -14,11 +14,10 @@ import io.agentsync.internal.rerun.StageRerun;
 import io.agentsync.internal.rerun.StoredWorkers;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.model.Gathered;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.ResultType;
-import io.agentsync.model.access.Arguments;
-import io.agentsync.model.access.ModelInternals;
 import io.agentsync.model.text.FanOutNames;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.StoredPayload;
@@ -114,7 +113,8 @@ public final class FanOutRunner<T> {
     this.gatherId = Names.require("gather ID", gatherId);
     this.keys = inputs;
     this.type =
-        ModelInternals.readBy(Arguments.require("type", type), job.context.resultWriter().mapper());
+        InternalModel.readBy(
+            InternalModel.require("type", type), job.context.resultWriter().mapper());
     this.worker = worker;
     if (inputs.size() > WorkerNames.MOST) {
       throw new InvalidRequestException(

@@ -15,7 +15,7 @@ import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.internal.thread.LogContext;
 import io.agentsync.internal.thread.Threads;
-import io.agentsync.model.access.Arguments;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.StopWatcher;
 import io.agentsync.model.text.LoggerNames;
@@ -251,7 +251,7 @@ final class FanOutTeam implements Need {
     Runnable decorated = ResumedJobs.carriedInto(run);
     for (int i = decorators.size() - 1; i >= 0; i--) {
       decorated =
-          Arguments.require("result of a worker decorator", decorators.get(i).apply(decorated));
+          InternalModel.require("result of a worker decorator", decorators.get(i).apply(decorated));
     }
     Runnable outermost = decorated;
     return LogContext.ofThisThread().around(() -> runDecorated(worker, outermost));

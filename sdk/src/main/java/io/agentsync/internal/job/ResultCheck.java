@@ -6,10 +6,10 @@ import io.agentsync.internal.command.CommandFailure;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
 import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.WorkerFailure;
-import io.agentsync.model.access.ModelInternals;
 import io.agentsync.model.report.OversizedResult;
 import io.agentsync.model.report.UnusableOutput;
 import io.agentsync.model.text.LoggerNames;
@@ -108,7 +108,7 @@ final class ResultCheck {
               .formatted(type));
     }
     try {
-      ModelInternals.read(type, stored, WHAT);
+      InternalModel.read(type, stored, WHAT);
     } catch (AgentSyncException e) {
       throw counted(
           writer.mapper().isPresent()

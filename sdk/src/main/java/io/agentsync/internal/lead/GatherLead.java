@@ -17,6 +17,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Gathered;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
@@ -24,9 +25,6 @@ import io.agentsync.model.ResultType;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.WorkerFailure;
-import io.agentsync.model.access.Arguments;
-import io.agentsync.model.access.ModelInternals;
-import io.agentsync.model.access.Timeouts;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Cancellation;
@@ -92,13 +90,13 @@ public final class GatherLead<T> {
     this.name = context.gathers().journal(gatherId);
     this.lead = Names.require("agent ID", lead);
     this.type =
-        ModelInternals.readBy(Arguments.require("type", type), context.resultWriter().mapper());
+        InternalModel.readBy(InternalModel.require("type", type), context.resultWriter().mapper());
     this.owner = owner;
     this.insideResume = ResumedJobs.expectsReplays(context);
   }
 
   public void from(Collection<String> names) {
-    Names.requireAll("agent ID", Arguments.require("workers", names));
+    Names.requireAll("agent ID", InternalModel.require("workers", names));
     this.workers = Set.copyOf(names);
     this.noWorkers = names.isEmpty();
     this.size = Optional.of(workers.size());
@@ -126,7 +124,8 @@ public final class GatherLead<T> {
 
   public void retryGrace(Duration grace) {
     requireJob("retryGrace");
-    this.retryGrace = Optional.of(Timeouts.require("A grace period for retries", grace));
+    this.retryGrace =
+        Optional.of(InternalModel.requireTimeout("A grace period for retries", grace));
   }
 
   private void requireJob(String option) {
@@ -147,7 +146,7 @@ public final class GatherLead<T> {
    * enforce the timeout of each worker. This replaces an earlier call of {@link #within}.
    */
   public void withoutCountingQueue(Duration each) {
-    Duration limit = Timeouts.require(each);
+    Duration limit = InternalModel.requireTimeout(each);
     options.timeout(Collections.min(List.of(limit.plus(MARGIN), LONGEST)));
     this.eachWithin = Optional.of(limit);
   }
@@ -161,11 +160,11 @@ public final class GatherLead<T> {
   }
 
   public void onResult(BiConsumer<String, ? super T> callback) {
-    this.stream = Optional.of(ResultStream.of(type, Arguments.require("callback", callback)));
+    this.stream = Optional.of(ResultStream.of(type, InternalModel.require("callback", callback)));
   }
 
   public void onStoredResult(BiConsumer<String, Optional<StoredPayload>> callback) {
-    Arguments.require("callback", callback);
+    InternalModel.require("callback", callback);
     this.stream = Optional.of(new ResultStream(it -> callback.accept(it.worker(), it.result())));
   }
 
@@ -201,7 +200,7 @@ public final class GatherLead<T> {
     }
     advice.add(context.adviceOn(name.id()).strip());
     advice.removeIf(CharSequence::isEmpty);
-    return ModelInternals.gatherFailed(
+    return InternalModel.gatherFailed(
         gathered,
         Text.join("\n", advice),
         latest == null ? Optional.empty() : latest.excuses(),
@@ -259,7 +258,7 @@ public final class GatherLead<T> {
   }
 
   public Optional<Gathered<T>> poll(Duration maxWait) throws InterruptedException {
-    Optional<Gathered<T>> gathered = observed(Optional.of(Timeouts.require(maxWait)));
+    Optional<Gathered<T>> gathered = observed(Optional.of(InternalModel.requireTimeout(maxWait)));
     resumes |= gathered.isEmpty();
     return gathered;
   }
@@ -386,7 +385,7 @@ public final class GatherLead<T> {
     if (order.isEmpty() && result.outcome().ofGeneration()) {
       order = outcomes.gather().inputOrder();
     }
-    return ModelInternals.gathered(
+    return InternalModel.gathered(
         result, outcomes.status(), type, warnings, order, outcomes.gather().errorDetails());
   }
 

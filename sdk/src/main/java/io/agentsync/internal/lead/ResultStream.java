@@ -3,8 +3,8 @@ package io.agentsync.internal.lead;
 import io.agentsync.internal.syncpoint.Success;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Gathered;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.ResultType;
-import io.agentsync.model.access.ModelInternals;
 import io.agentsync.model.text.PayloadReader;
 import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.StoredPayload;
@@ -41,7 +41,7 @@ final class ResultStream {
       return success
           .result()
           .map(result ->
-              reader.receive(type.type(), result, what, it -> ModelInternals.read(type, it, what)));
+              reader.receive(type.type(), result, what, it -> InternalModel.read(type, it, what)));
     } catch (AgentSyncException unreadable) {
       return Optional.empty();
     }

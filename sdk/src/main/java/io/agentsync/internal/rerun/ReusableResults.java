@@ -3,9 +3,9 @@ package io.agentsync.internal.rerun;
 import io.agentsync.internal.codec.RenamedField;
 import io.agentsync.internal.codec.ResultWriter;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.StoreException;
-import io.agentsync.model.access.ModelInternals;
 import io.agentsync.model.text.LoggerNames;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.StoredPayload;
@@ -79,7 +79,7 @@ public final class ReusableResults {
     Object value;
     try {
       // A string does not fit even if it holds JSON: the code that returned it has changed.
-      value = ModelInternals.read(type, result, what);
+      value = InternalModel.read(type, result, what);
     } catch (StoreException e) {
       // A large result could not be fetched, which says nothing about its type.
       throw e;

@@ -1,8 +1,8 @@
 package io.agentsync.model.report;
 
 import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.SyncFailedException;
-import io.agentsync.model.access.ModelInternals;
 import java.util.List;
 
 /**
@@ -31,12 +31,11 @@ public enum FailureOrigin {
 
   /** Returns what to store for {@link #FAILED_WAIT}. */
   public static ErrorDetail failedWait() {
-    return ModelInternals.errorDetail(
-        "", "", false, SyncFailedException.class.getName(), List.of());
+    return InternalModel.errorDetail("", "", false, SyncFailedException.class.getName(), List.of());
   }
 
   /** Returns what to store for {@link #GAVE_UP}. */
   public static ErrorDetail gaveUp(List<String> frames) {
-    return ModelInternals.errorDetail("", "", false, TIMEOUT, frames);
+    return InternalModel.errorDetail("", "", false, TIMEOUT, frames);
   }
 }

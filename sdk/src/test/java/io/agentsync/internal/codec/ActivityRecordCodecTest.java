@@ -12,11 +12,11 @@ import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.internal.registry.AgentRecord.StatusChange;
 import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.ManualTime;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ProcessEvidence.Blocked;
 import io.agentsync.model.ThreadEvidence;
-import io.agentsync.model.access.ModelInternals;
 import io.agentsync.model.report.Sleeps;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,7 +92,7 @@ class ActivityRecordCodecTest {
 
   @Test
   void aSummaryHoldsStandardErrorAndQueuedRuns_alsoInTheFormOfEarlierVersions() throws Exception {
-    ErrorDetail detail = ModelInternals.errorDetail("line", "text", false, "", List.of());
+    ErrorDetail detail = InternalModel.errorDetail("line", "text", false, "", List.of());
     List<ActivityRecord> records =
         List.of(
             new Queued(AT, AT, "caller", "session", new ManualTime().now(), false),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.model.ErrorDetail;
-import io.agentsync.model.access.ModelInternals;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.WaitKind;
@@ -75,7 +75,7 @@ class CompactCodecTest {
         new Variants(
             List.of(new Action.Manual(), new Action.Excuse(target, "w")),
             Optional.of(
-                ModelInternals.errorDetail("line", "stderr", true, "Root", List.of("frame"))));
+                InternalModel.errorDetail("line", "stderr", true, "Root", List.of("frame"))));
 
     assertThat(copy(value)).isEqualTo(value);
   }

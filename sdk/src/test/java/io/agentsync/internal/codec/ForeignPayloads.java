@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.ResultType;
-import io.agentsync.model.access.ModelInternals;
 import io.agentsync.model.text.StoredPayload;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,6 +120,6 @@ final class ForeignPayloads {
 
   private static void send(Object value, Class<?> readAs) {
     StoredPayload stored = SyncRecordCodec.payload("a", value).orElseThrow();
-    ModelInternals.read(ResultType.of(readAs), stored, "It");
+    InternalModel.read(ResultType.of(readAs), stored, "It");
   }
 }

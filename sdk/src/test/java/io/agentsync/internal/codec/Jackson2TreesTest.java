@@ -16,9 +16,9 @@ import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SyncJob;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.ResultType;
-import io.agentsync.model.access.ModelInternals;
 import io.agentsync.model.text.StoredPayload;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -62,7 +62,7 @@ class Jackson2TreesTest {
   @ParameterizedTest
   @MethodSource("nodes")
   void aNodeComesBackWithTheSameDigits(JsonNode node) {
-    JsonNode read = ModelInternals.read(ResultType.of(JsonNode.class), stored(node), "It");
+    JsonNode read = InternalModel.read(ResultType.of(JsonNode.class), stored(node), "It");
 
     assertThat((Object) read).isEqualTo(node).hasToString(node.toString());
   }
@@ -85,7 +85,7 @@ class Jackson2TreesTest {
     Map<String, List<MappedReply>> sent = Map.of("a", List.of(new MappedReply(node, 200)));
 
     assertThat(
-            ModelInternals.read(
+            InternalModel.read(
                 new ResultType<Map<String, List<MappedReply>>>() {}, stored(sent), "It"))
         .isEqualTo(sent)
         .hasToString(sent.toString());
@@ -102,14 +102,14 @@ class Jackson2TreesTest {
   void aFieldMayHaveTheTypeOfOneKindOfNode() {
     Typed sent = new Typed(JACKSON_2.createObjectNode().put("a", 1), null);
 
-    assertThat(ModelInternals.read(ResultType.of(Typed.class), stored(sent), "It")).isEqualTo(sent);
+    assertThat(InternalModel.read(ResultType.of(Typed.class), stored(sent), "It")).isEqualTo(sent);
   }
 
   @Test
   void anotherKindOfNodeIsRefused() {
     StoredPayload text = stored(TextNode.valueOf("x"));
 
-    assertThatThrownBy(() -> ModelInternals.read(ResultType.of(ObjectNode.class), text, "It"))
+    assertThatThrownBy(() -> InternalModel.read(ResultType.of(ObjectNode.class), text, "It"))
         .isInstanceOf(AgentSyncException.class)
         .hasMessageContaining("TextNode, not ObjectNode");
   }

@@ -9,8 +9,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.agentsync.internal.codec.ForeignPayloads.Primitives;
 import io.agentsync.internal.codec.PayloadMapper.ValueReader;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.ResultType;
-import io.agentsync.model.access.ModelInternals;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -121,7 +121,7 @@ class PayloadErrorsTest {
     Map<String, Object> payload = Map.of("inner", inner);
     String[] words = {"\"inner." + field + "\"", "missing or null", "declare it as " + wrapper};
 
-    assertThatThrownBy(() -> ModelInternals.read(ResultType.of(Outer.class), payload, "It"))
+    assertThatThrownBy(() -> InternalModel.read(ResultType.of(Outer.class), payload, "It"))
         .hasMessageContainingAll(words);
     assertThatThrownBy(() -> ValueReader.read(Outer.class, payload)).hasMessageContainingAll(words);
   }
@@ -129,7 +129,7 @@ class PayloadErrorsTest {
   @Test
   void aWrapperIsNoRemedyForAWrongValue() {
     assertThatThrownBy(
-            () -> ModelInternals.read(ResultType.of(AsRecord.class), Map.of("score", "high"), "It"))
+            () -> InternalModel.read(ResultType.of(AsRecord.class), Map.of("score", "high"), "It"))
         .hasMessageEndingWith("the type int. Make sure that all agents use the same type.");
   }
 
@@ -155,7 +155,7 @@ class PayloadErrorsTest {
   @ParameterizedTest
   @MethodSource("unreadableClasses")
   void theErrorSaysWhatAClassLacks(ResultType<?> type, Object payload, String lack) {
-    assertThatThrownBy(() -> ModelInternals.read(type, payload, "It"))
+    assertThatThrownBy(() -> InternalModel.read(type, payload, "It"))
         .hasMessageContaining(lack)
         .hasMessageNotContaining("the same type");
   }
@@ -163,7 +163,7 @@ class PayloadErrorsTest {
   @ParameterizedTest
   @ValueSource(classes = {AsRecord.class, WithCreator.class, WithSetters.class})
   void eachRemedyForAnImmutableClassWorks(Class<?> type) {
-    Object read = ModelInternals.read(ResultType.of(type), FINDING, "It");
+    Object read = InternalModel.read(ResultType.of(type), FINDING, "It");
 
     assertThat(read).extracting("topic", "score").containsExactly("tides", 3);
   }
@@ -171,8 +171,7 @@ class PayloadErrorsTest {
   @ParameterizedTest
   @ValueSource(classes = {AsRecord.class, WithCreator.class, WithSetters.class, Id.class})
   void aReadableClassIsNotBlamedForAnObjectOfAnotherType(Class<?> type) {
-    assertThatThrownBy(
-            () -> ModelInternals.read(ResultType.of(type), Map.of("error", "busy"), "It"))
+    assertThatThrownBy(() -> InternalModel.read(ResultType.of(type), Map.of("error", "busy"), "It"))
         .hasMessageContaining("all agents use the same type");
   }
 }

@@ -3,8 +3,8 @@ package io.agentsync.internal.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SynchronizedAgentRegistry;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.Proposal;
@@ -89,7 +89,7 @@ class PublishedStoreTest {
       sync.abortSync("r", "why");
       sync.createSyncPoint("r", AB);
       sync.forceCompleteSync("r");
-      Internals.admin(sync).cleanup(CleanupOptions.COMPLETED);
+      InternalAccess.admin(sync).cleanup(CleanupOptions.COMPLETED);
     }
 
     List<String> lines = lines("syncpoints");

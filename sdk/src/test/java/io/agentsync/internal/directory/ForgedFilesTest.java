@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.StoreException;
 import java.io.IOException;
@@ -53,10 +53,10 @@ class ForgedFilesTest {
                 .formatted(note, EXTREMES.get(i)));
       }
 
-      assertThat(Internals.admin(sync).agents().problems()).isEmpty();
-      assertThat(Internals.admin(sync).checkUp()).isNotEmpty();
+      assertThat(InternalAccess.admin(sync).agents().problems()).isEmpty();
+      assertThat(InternalAccess.admin(sync).checkUp()).isNotEmpty();
       assertThat(sync.meet("p", "a", Set.of("a")).success()).isTrue();
-      assertThat(Internals.admin(sync).cleanup(CleanupOptions.COMPLETED).problems()).isEmpty();
+      assertThat(InternalAccess.admin(sync).cleanup(CleanupOptions.COMPLETED).problems()).isEmpty();
       assertThat(sessions).isDirectoryNotContaining("glob:**/forged-*.lock");
     }
   }

@@ -3,7 +3,7 @@ package io.agentsync.internal.evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.evidence.WaitExplainer.Wait;
 import io.agentsync.internal.follow.JobJournals;
@@ -79,7 +79,7 @@ class WaitOutsideJobsTest {
 
   private void arrive(Scope scope, String agent) {
     SyncOptions patient = SyncOptions.builder().timeout(Duration.ofMinutes(10)).build();
-    Internals.in(sync, scope).arrive(POINT.id(), agent, Set.of("a", "b"), patient);
+    InternalAccess.in(sync, scope).arrive(POINT.id(), agent, Set.of("a", "b"), patient);
   }
 
   private Optional<RootCause> cause() {

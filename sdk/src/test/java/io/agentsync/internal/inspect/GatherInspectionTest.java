@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathering;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.internal.session.ManualClock;
 import io.agentsync.model.Check;
 import io.agentsync.model.Check.Grade;
@@ -152,7 +152,12 @@ class GatherInspectionTest {
   }
 
   private GenerationTimes times() {
-    return Internals.admin(sync).reports().timeline(Optional.empty()).timeline().get(0).times();
+    return InternalAccess.admin(sync)
+        .reports()
+        .timeline(Optional.empty())
+        .timeline()
+        .get(0)
+        .times();
   }
 
   private Gathering<Integer> lead(String... workers) {

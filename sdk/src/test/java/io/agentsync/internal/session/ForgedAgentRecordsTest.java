@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.internal.codec.AgentRecordCodec;
 import io.agentsync.internal.codec.ForgedRecords;
 import io.agentsync.internal.codec.ForgedRecords.Forged;
@@ -182,7 +182,7 @@ class ForgedAgentRecordsTest {
     }
 
     private void poll() {
-      RegistrySurvey survey = Internals.admin(observer).agents();
+      RegistrySurvey survey = InternalAccess.admin(observer).agents();
       survey.stats();
       assertThat(survey.problems()).as("no damage but the forged one").hasSizeLessThan(2);
       try {
@@ -190,7 +190,7 @@ class ForgedAgentRecordsTest {
       } catch (StoreException damaged) {
         assertThat(survey.problems()).isNotEmpty();
       }
-      Internals.admin(observer)
+      InternalAccess.admin(observer)
           .cleanup(
               new CleanupOptions(
                   Duration.ZERO,

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.internal.codec.ForgedRecords;
 import io.agentsync.internal.codec.ForgedRecords.Forged;
 import io.agentsync.internal.codec.SyncRecordCodec;
@@ -256,17 +256,17 @@ class ForgedRecordsTest {
           List.<Consumer<String>>of(
               observer::getSyncStatus,
               observer::diagnoseSyncIssues,
-              Internals.admin(observer)::story)) {
+              InternalAccess.admin(observer)::story)) {
         try {
           one.accept("p");
         } catch (AgentSyncException refused) {
           assertThat(refused).hasMessageContaining("p");
         }
       }
-      Internals.admin(observer).survey();
-      Internals.admin(observer).diagnoseAll();
-      Internals.admin(observer).statistics();
-      Internals.admin(observer)
+      InternalAccess.admin(observer).survey();
+      InternalAccess.admin(observer).diagnoseAll();
+      InternalAccess.admin(observer).statistics();
+      InternalAccess.admin(observer)
           .cleanup(
               new CleanupOptions(
                   Duration.ofDays(1), Set.of(SyncState.COMPLETED, SyncState.ERROR), true));
@@ -280,14 +280,14 @@ class ForgedRecordsTest {
       }
       mine.remove();
       poll();
-      assertThat(Internals.admin(observer).survey().problems())
+      assertThat(InternalAccess.admin(observer).survey().problems())
           .as("no damage but the forged one")
           .hasSizeLessThan(2);
     }
 
     /** Other processes have to see what an agent has received. */
     private void assertSeen(SyncResult told) {
-      for (SyncStatus seen : Internals.admin(observer).survey().syncPoints()) {
+      for (SyncStatus seen : InternalAccess.admin(observer).survey().syncPoints()) {
         if (told.outcome().ofGeneration() && told.generation() == seen.generation()) {
           assertThat(seen.outcome()).hasValue(told.outcome());
         }

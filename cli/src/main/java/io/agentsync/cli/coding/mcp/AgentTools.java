@@ -1,8 +1,8 @@
 package io.agentsync.cli.coding.mcp;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.Reports;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.render.diagnose.DiagnosesReport;
@@ -94,7 +94,7 @@ final class AgentTools {
     ToolArguments arguments = call.arguments();
     try {
       if (arguments.nonBlank("job").isPresent() && !BEGIN_A_JOB.contains(tool)) {
-        Internals.admin(synchronizer).job().requireKnown();
+        InternalAccess.admin(synchronizer).job().requireKnown();
       }
       return switch (tool) {
         case "meet" -> meet.call(call, caller);
@@ -151,9 +151,9 @@ final class AgentTools {
   private String jobsThatHave(ToolArguments arguments) {
     try {
       List<String> jobs =
-          Internals.admin(synchronizer).reports().findInAllRuns(arguments.syncPoint()).stream()
+          InternalAccess.admin(synchronizer).reports().findInAllRuns(arguments.syncPoint()).stream()
               .map(WaitStatus::scope)
-              .filter(it -> !it.equals(Internals.admin(synchronizer).scope()))
+              .filter(it -> !it.equals(InternalAccess.admin(synchronizer).scope()))
               .flatMap(it -> it.job().stream())
               .toList();
       return jobs.isEmpty()
@@ -183,7 +183,7 @@ final class AgentTools {
   /** Codex's shared server keeps running a conversation's turn after its window is closed. */
   private String howToEnd(String conversation, String agent) {
     String state =
-        Internals.admin(synchronizer).reports().survey().points().stream()
+        InternalAccess.admin(synchronizer).reports().survey().points().stream()
             .filter(point -> point.status().open() && point.waiting().contains(agent))
             .map(WaitStatus::status)
             .findFirst()
@@ -203,7 +203,7 @@ final class AgentTools {
 
   private String status() {
     Instant now = now();
-    Reports reports = Internals.admin(synchronizer).reports().inOnePass();
+    Reports reports = InternalAccess.admin(synchronizer).reports().inOnePass();
     StoreReport points = reports.report();
     List<Explanation> causes = CheckIns.optional(points.all().causes());
     List<WaitStatus> shown =
@@ -247,10 +247,10 @@ final class AgentTools {
   private String diagnose(ToolArguments arguments) {
     WaitDiagnosis diagnosis =
         CheckIns.optional(
-            Internals.admin(synchronizer)
+            InternalAccess.admin(synchronizer)
                 .reports()
                 .diagnose(arguments.syncPoint(), arguments.generation()));
-    Optional<String> obstacle = Internals.admin(synchronizer).writeObstacle();
+    Optional<String> obstacle = InternalAccess.admin(synchronizer).writeObstacle();
     return text(
         "",
         diagnosis.problems(),
@@ -261,12 +261,12 @@ final class AgentTools {
             progress().ofDiagnoses(List.of(diagnosis)),
             false,
             obstacle,
-            Internals.admin(synchronizer).verdictOn(diagnosis, obstacle),
+            InternalAccess.admin(synchronizer).verdictOn(diagnosis, obstacle),
             List.of()));
   }
 
   private String diagnoseAll() {
-    StoreReport found = Internals.admin(synchronizer).reports().diagnoseForCodingAgents();
+    StoreReport found = InternalAccess.admin(synchronizer).reports().diagnoseForCodingAgents();
     return text(
         "No sync point is open, and none has failed.",
         found.unreadable(),
@@ -290,7 +290,7 @@ final class AgentTools {
                 () -> new InvalidRequestException("The argument `by_seconds` is required."));
     SyncRepair repair = new SyncRepair.Extend(by, Optional.of(arguments.text("reason")));
     WaitRepair result =
-        Internals.admin(synchronizer).reports().repair(syncId, arguments.generation(), repair);
+        InternalAccess.admin(synchronizer).reports().repair(syncId, arguments.generation(), repair);
     RepairSummary summary =
         new RepairSummary(synchronizer.location(), repair, false, result, now());
     return new ToolAnswer(
@@ -310,7 +310,7 @@ final class AgentTools {
   }
 
   private ProgressReader progress() {
-    return new ProgressReader(Internals.admin(synchronizer).reports(), now());
+    return new ProgressReader(InternalAccess.admin(synchronizer).reports(), now());
   }
 
   private Instant now() {

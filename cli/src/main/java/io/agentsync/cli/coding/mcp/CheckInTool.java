@@ -1,7 +1,7 @@
 package io.agentsync.cli.coding.mcp;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.live.ReceiptReader;
 import io.agentsync.cli.render.JobAdvice;
 import io.agentsync.cli.render.agent.JobReceipt;
@@ -34,7 +34,7 @@ record CheckInTool(AgentSynchronizer synchronizer, ClientAgents agents) {
             .formatted(
                 arguments.notes(),
                 agent,
-                Internals.admin(synchronizer).scope().job().map(" in job "::concat).orElse(""),
+                InternalAccess.admin(synchronizer).scope().job().map(" in job "::concat).orElse(""),
                 gatherId
                     .map(id -> start(id, agent))
                     .orElse(
@@ -45,7 +45,7 @@ record CheckInTool(AgentSynchronizer synchronizer, ClientAgents agents) {
   private String start(String gatherId, String worker) {
     StringBuilder notes = new StringBuilder();
     Delivery start =
-        Internals.admin(synchronizer)
+        InternalAccess.admin(synchronizer)
             .localAgents()
             .courier(gatherId, worker, note -> notes.append(' ').append(note))
             .start();

@@ -1,9 +1,9 @@
 package io.agentsync.cli.coding.mcp;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.admin.LocalAgents;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
@@ -51,7 +51,7 @@ final class ClientAgents {
 
   ClientAgents(AgentSynchronizer synchronizer, ProcessHandle client) {
     this.registry = synchronizer.registry();
-    this.local = Internals.admin(synchronizer).localAgents();
+    this.local = InternalAccess.admin(synchronizer).localAgents();
     this.client = client;
   }
 

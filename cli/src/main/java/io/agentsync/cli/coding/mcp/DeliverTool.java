@@ -1,7 +1,7 @@
 package io.agentsync.cli.coding.mcp;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.live.ReceiptReader;
 import io.agentsync.cli.render.agent.JobReceipt;
 import io.agentsync.internal.delivery.Courier;
@@ -34,7 +34,7 @@ record DeliverTool(
     }
     StringBuilder notes = new StringBuilder(arguments.notes());
     Courier courier =
-        Internals.admin(synchronizer)
+        InternalAccess.admin(synchronizer)
             .localAgents()
             .explicitCourier(id, worker, note -> notes.append(note).append('\n'))
             .within(RETRY_TIME);

@@ -2,7 +2,7 @@ package io.agentsync.cli.coding.mcp;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathering;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.coding.mcp.answer.GatherAnswer;
 import io.agentsync.cli.coding.mcp.answer.OpenGather;
 import io.agentsync.cli.coding.mcp.answer.ResultPage;
@@ -86,7 +86,7 @@ final class GatherTool {
       NewsWait waits,
       UnaryOperator<Text> commands) {
     this.synchronizer = synchronizer;
-    this.job = Internals.admin(synchronizer).scope().job();
+    this.job = InternalAccess.admin(synchronizer).scope().job();
     this.agents = agents;
     this.time = time;
     this.waits = waits;
@@ -185,7 +185,7 @@ final class GatherTool {
         && status(lead.gatherId())
             .filter(it -> !it.point().open() && it.point().generation() == attempt)
             .isPresent()
-        && Internals.admin(synchronizer).job().cancellation().isEmpty();
+        && InternalAccess.admin(synchronizer).job().cancellation().isEmpty();
   }
 
   /** Waits, and then explains the gather if the lead is still waiting. */
@@ -268,7 +268,7 @@ final class GatherTool {
   private Gathered<Object> read(String id, long attempt) {
     Optional<Gathered<Object>> outcome =
         job.isPresent()
-            ? Internals.admin(synchronizer).job().outcome(id, attempt)
+            ? InternalAccess.admin(synchronizer).job().outcome(id, attempt)
             : synchronizer.gathers().result(id, Object.class);
     return outcome.orElseThrow(() ->
         new InvalidRequestException(
@@ -321,12 +321,14 @@ final class GatherTool {
   }
 
   private ToolAnswer answer(GatherAnswer answer, String ofCall) {
-    String notes = ofCall + AgentTools.storeNote(Internals.admin(synchronizer).writeObstacle());
+    String notes =
+        ofCall + AgentTools.storeNote(InternalAccess.admin(synchronizer).writeObstacle());
     return new ToolAnswer(notes + answer.text(), Optional.of(answer.json(notes)), false);
   }
 
   private OpenGather explained(GatherStatus status) {
-    WaitDiagnosis found = Internals.admin(synchronizer).reports().diagnose(status.point().syncId());
+    WaitDiagnosis found =
+        InternalAccess.admin(synchronizer).reports().diagnose(status.point().syncId());
     return new OpenGather(status, CheckIns.optional(found.explanations()));
   }
 

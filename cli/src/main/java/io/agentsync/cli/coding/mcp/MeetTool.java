@@ -1,7 +1,7 @@
 package io.agentsync.cli.coding.mcp;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.coding.mcp.MeetTask.State;
 import io.agentsync.cli.coding.mcp.answer.MeetAnswer;
 import io.agentsync.cli.render.agent.ReplayedArrival;
@@ -107,7 +107,7 @@ final class MeetTool {
               agent,
               now(),
               limit,
-              Internals.admin(synchronizer).scope().job());
+              InternalAccess.admin(synchronizer).scope().job());
       if (call.request().knowsTasks()
           && point.open()
           && maxWait.toSeconds() > 0
@@ -143,7 +143,7 @@ final class MeetTool {
 
   private DroppedOutcomes.Outcome outcomeOf(String syncId, long generation) {
     return new DroppedOutcomes.Outcome(
-        Internals.admin(synchronizer).scope().job(), syncId, generation);
+        InternalAccess.admin(synchronizer).scope().job(), syncId, generation);
   }
 
   /**
@@ -158,7 +158,7 @@ final class MeetTool {
     }
     SyncRepair extend =
         new SyncRepair.Extend(lacking, Optional.of("to match the timeout requested by " + agent));
-    return Internals.admin(synchronizer).repair(syncId, point.generation(), extend).after();
+    return InternalAccess.admin(synchronizer).repair(syncId, point.generation(), extend).after();
   }
 
   /** Returns by how much the deadline of an open generation falls short of a timeout. */
@@ -261,7 +261,7 @@ final class MeetTool {
       news.remove(arrival);
     } else {
       news(agent, answer.point()).markReported(answer.explanations());
-      notes += AgentTools.storeNote(Internals.admin(synchronizer).writeObstacle());
+      notes += AgentTools.storeNote(InternalAccess.admin(synchronizer).writeObstacle());
     }
     return new ToolAnswer(notes + answer.text(), Optional.of(answer.json(notes)), false);
   }
@@ -303,7 +303,7 @@ final class MeetTool {
   }
 
   private WaitDiagnosis diagnose(SyncStatus point) {
-    return CheckIns.optional(Internals.admin(synchronizer).reports().diagnose(point.syncId()));
+    return CheckIns.optional(InternalAccess.admin(synchronizer).reports().diagnose(point.syncId()));
   }
 
   private static boolean isStillOpen(SyncStatus arrived, WaitDiagnosis diagnosis) {
@@ -323,7 +323,7 @@ final class MeetTool {
           diagnosis.explanations(),
           diagnosis.missed().filter(before -> before.late().contains(agent)),
           now(),
-          Internals.admin(synchronizer).scope(),
+          InternalAccess.admin(synchronizer).scope(),
           commands);
     }
     // The generation ended just after the wait did.
@@ -338,14 +338,14 @@ final class MeetTool {
         timedOut ? explainTimeout(point) : List.of(),
         Optional.empty(),
         now(),
-        Internals.admin(synchronizer).scope(),
+        InternalAccess.admin(synchronizer).scope(),
         commands);
   }
 
   private List<Explanation> explainTimeout(SyncStatus point) {
     try {
       return CheckIns.optional(
-          Internals.admin(synchronizer)
+          InternalAccess.admin(synchronizer)
               .reports()
               .diagnose(point.syncId(), point.generation())
               .explanations());

@@ -1,7 +1,7 @@
 package io.agentsync.cli.coding.mcp;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Explanation;
 import java.time.Duration;
@@ -41,7 +41,7 @@ record NewsWait(AgentSynchronizer synchronizer, TimeSource time, Duration progre
   /** Returns the outcome; empty after the maximum wait, and if there is news or an interrupt. */
   <T> Optional<T> await(
       Awaited<T> awaited, MeetNews news, Duration maxWait, ToolCall.Progress progress) {
-    return Internals.admin(synchronizer)
+    return InternalAccess.admin(synchronizer)
         .localAgents()
         .waitingAs(awaited.agent(), () -> awaitNews(awaited, news, maxWait, progress));
   }
@@ -58,7 +58,7 @@ record NewsWait(AgentSynchronizer synchronizer, TimeSource time, Duration progre
           }
         };
     try {
-      return Internals.admin(synchronizer)
+      return InternalAccess.admin(synchronizer)
           .localAgents()
           .tellingCauses(awaited.syncId(), wake, () -> poll(awaited, news, maxWait, progress));
     } finally {

@@ -1,7 +1,7 @@
 package io.agentsync.cli.coding.mcp;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.model.Proposal;
 import io.agentsync.model.SyncRepair;
@@ -32,7 +32,7 @@ record ProposeTool(
     ToolArguments arguments = call.arguments();
     String agent = arguments.name("agent");
     String without = arguments.name("without");
-    WaitStatus wait = Internals.admin(synchronizer).reports().status(arguments.syncPoint());
+    WaitStatus wait = InternalAccess.admin(synchronizer).reports().status(arguments.syncPoint());
     SyncStatus point = wait.status();
     Proposal proposal =
         new Proposal(
@@ -81,7 +81,7 @@ record ProposeTool(
           new SyncRepair.Excuse(
               without, Optional.of("proposed by %s: %s".formatted(agent, proposal.reason())));
       boolean excused =
-          Internals.admin(synchronizer)
+          InternalAccess.admin(synchronizer)
               .repair(proposal.syncId(), proposal.generation(), excuse)
               .effective();
       return (excused ? "Your user has excused %s from %s." : "%s is no longer missing from %s.")
@@ -90,7 +90,7 @@ record ProposeTool(
     }
     Text accept =
         Text.syncDiag(
-            Internals.admin(synchronizer).scope(), "excuse", generation(proposal), without);
+            InternalAccess.admin(synchronizer).scope(), "excuse", generation(proposal), without);
     return "Your proposal was recorded. Tell your user about it, then call %s again. %s keeps waiting for %s unless your user accepts the proposal%s. Do not run the command yourself; give it to your user: %s"
         .formatted(waitingTool(proposal), place, without, loss, commands.apply(accept).toString());
   }
@@ -137,7 +137,7 @@ record ProposeTool(
       return "";
     }
     SyncRepair excuse = new SyncRepair.Excuse(without, Optional.empty());
-    return Internals.admin(synchronizer)
+    return InternalAccess.admin(synchronizer)
         .reports()
         .previewRepair(wait.status().syncId(), 0, excuse)
         .lacking(Set.of(without))

@@ -1,7 +1,7 @@
 package io.agentsync.cli.coding.mcp;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Names;
@@ -112,10 +112,10 @@ final class ToolRouter implements AutoCloseable {
   private Route enter(Optional<String> job) {
     synchronized (jobs) {
       Route route =
-          job.isEmpty() || job.equals(Internals.admin(synchronizer).scope().job())
+          job.isEmpty() || job.equals(InternalAccess.admin(synchronizer).scope().job())
               ? own
               : jobs.computeIfAbsent(
-                  job.get(), id -> route(Internals.in(synchronizer, Scope.ofJob(id))));
+                  job.get(), id -> route(InternalAccess.in(synchronizer, Scope.ofJob(id))));
       route.calls().incrementAndGet();
       for (Iterator<Route> all = jobs.values().iterator();
           jobs.size() > MOST_JOBS && all.hasNext(); ) {

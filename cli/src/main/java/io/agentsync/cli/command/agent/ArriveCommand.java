@@ -1,7 +1,7 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.GenerationId;
@@ -103,7 +103,7 @@ public final class ArriveCommand extends Subcommand<ExitCode> {
     if (call.forPeople() && !call.quiet()) {
       List<CharSequence> lines = new ArrayList<>();
       new TimelyRead(synchronizer, rest)
-          .of(() -> Internals.admin(synchronizer).reports().diagnose(id))
+          .of(() -> InternalAccess.admin(synchronizer).reports().diagnose(id))
           .flatMap(it -> it.explanations().stream().filter(Explanation::urgent).findFirst())
           .map(Explanation::toCause)
           .map(cause -> cause.summary().get(0))

@@ -1,9 +1,9 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.Phases;
 import io.agentsync.SynchronizedAgent;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -153,7 +153,7 @@ final class CommandMember extends SynchronizedAgent implements MemberListener {
   /** Registering under a named member's name would wait for that member, or hide its crash. */
   private void checkGuest() {
     try {
-      Internals.admin(synchronizer).localAgents().checkGuest(getName(), settings.phases());
+      InternalAccess.admin(synchronizer).localAgents().checkGuest(getName(), settings.phases());
     } catch (StoreException e) {
       // The registration outlasts an outage, and the application repeats this check.
     }
@@ -217,7 +217,7 @@ final class CommandMember extends SynchronizedAgent implements MemberListener {
 
   private void requireNotCanceled() {
     if (call.scope().isJob()) {
-      Internals.admin(synchronizer)
+      InternalAccess.admin(synchronizer)
           .job()
           .cancellation()
           .ifPresent(it -> {

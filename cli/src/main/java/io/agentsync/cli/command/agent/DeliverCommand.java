@@ -1,7 +1,7 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -157,10 +157,10 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
 
   private Delivery handIn(String worker, Optional<Object> result, Supplier<Text> redelivery) {
     try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
-      Internals.admin(synchronizer).localAgents().recordArrivalsOf(worker);
+      InternalAccess.admin(synchronizer).localAgents().recordArrivalsOf(worker);
       Delivery delivery =
           deliver(
-              Internals.admin(synchronizer)
+              InternalAccess.admin(synchronizer)
                   .localAgents()
                   .explicitCourier(id, worker, call.messages()::printError),
               result,

@@ -1,7 +1,7 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.text.ResultText;
 import io.agentsync.model.text.Phrases;
@@ -35,7 +35,7 @@ record EmptyResults(Invocation call, AgentSynchronizer synchronizer, String stag
    */
   boolean neverPrints(int fewest) {
     Collection<Optional<StoredPayload>> results =
-        Internals.admin(synchronizer).job().results(stage).values();
+        InternalAccess.admin(synchronizer).job().results(stage).values();
     return results.size() >= fewest
         && results.stream().flatMap(Optional::stream).allMatch(EmptyResults::isNothing);
   }

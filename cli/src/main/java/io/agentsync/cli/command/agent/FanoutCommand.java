@@ -13,8 +13,8 @@ import io.agentsync.cli.origin.OnChange;
 import io.agentsync.cli.origin.Stage;
 import io.agentsync.cli.origin.StageOrigins;
 import io.agentsync.internal.command.CommandBatch;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.Names;
-import io.agentsync.model.access.Timeouts;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.ShellWord;
 import java.nio.file.Files;
@@ -173,7 +173,7 @@ public final class FanoutCommand extends Subcommand<Integer> {
     call.jobFor("fanout");
     Names.require("fan-out ID", id);
     TypedArguments.refuseLost(command);
-    Duration limit = Timeouts.require(timeout.orElse(DEFAULT_TIMEOUT));
+    Duration limit = InternalModel.requireTimeout(timeout.orElse(DEFAULT_TIMEOUT));
     if (atATime < 1) {
       throw CommandException.usage("-P must be 1 or more, but is " + atATime);
     }

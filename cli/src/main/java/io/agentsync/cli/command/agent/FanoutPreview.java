@@ -1,9 +1,9 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.BatchPreview;
 import io.agentsync.admin.JobAdmin;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.origin.StageOrigins;
 import io.agentsync.cli.text.Pieces;
@@ -16,7 +16,7 @@ record FanoutPreview(
     Invocation call, FanoutRun.Settings settings, List<FanoutInput> inputs, StageOrigins origins) {
 
   void print(AgentSynchronizer synchronizer) {
-    JobAdmin job = Internals.admin(synchronizer).job();
+    JobAdmin job = InternalAccess.admin(synchronizer).job();
     job.cancellation()
         .ifPresent(canceled -> {
           throw FanoutRun.refusal(canceled);

@@ -1,8 +1,8 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.JobCommands;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -137,9 +137,9 @@ final class FanoutRun implements CommandBatch {
     Gathered<Object> gathered = null;
     Optional<String> signal;
     List<QuietCommand> quiet;
-    try (JobCommands job = Internals.admin(synchronizer).job().commands();
+    try (JobCommands job = InternalAccess.admin(synchronizer).job().commands();
         BatchRunner runner =
-            new BatchRunner(call, Internals.admin(synchronizer), settings.timeout())) {
+            new BatchRunner(call, InternalAccess.admin(synchronizer), settings.timeout())) {
       try {
         gathered = await(job, runner);
       } catch (InterruptedException e) {
@@ -174,7 +174,7 @@ final class FanoutRun implements CommandBatch {
       return job.run(this, (worker, at) -> work(runner, worker, at));
     } catch (InvalidRequestException e) {
       Cancellation canceled =
-          Internals.admin(synchronizer).job().cancellation().orElseThrow(() -> e);
+          InternalAccess.admin(synchronizer).job().cancellation().orElseThrow(() -> e);
       throw refusal(canceled);
     }
   }

@@ -2,7 +2,7 @@ package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathering;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.command.agent.SyncCommand.LossGrace;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
@@ -152,14 +152,14 @@ public final class GatherCommand extends Subcommand<ExitCode> {
     directory.ifPresent(ResultsDirectory::create);
     try (AgentSynchronizer synchronizer = call.store().openOrCreate();
         var _ = new ExitDelay()) {
-      Internals.admin(synchronizer).localAgents().recordArrivalsOf(lead);
+      InternalAccess.admin(synchronizer).localAgents().recordArrivalsOf(lead);
       Gathering<Object> gathering =
           prepare(synchronizer, synchronizer.gathers().gather(id, lead, Object.class));
       Supplier<Optional<Gathered<Object>>> waiting =
           () ->
               call.messages().tellingCauses(synchronizer, id, () -> await(synchronizer, gathering));
       Gathered<Object> gathered =
-          Internals.admin(synchronizer).localAgents().waitingAs(lead, waiting).orElse(null);
+          InternalAccess.admin(synchronizer).localAgents().waitingAs(lead, waiting).orElse(null);
       if (gathered == null) {
         // Printed here, because the process may be gone as soon as the ExitDelay is closed.
         call.messages().printError(interruption());
@@ -214,7 +214,8 @@ public final class GatherCommand extends Subcommand<ExitCode> {
     lossGrace.ifPresent(
         grace -> grace.time().ifPresentOrElse(gathering::lossGrace, gathering::waitForLost));
     if (GatherOutput.streams(call)) {
-      Internals.onStoredResult(gathering, (worker, result) -> stream(synchronizer, worker, result));
+      InternalAccess.onStoredResult(
+          gathering, (worker, result) -> stream(synchronizer, worker, result));
     }
     return gathering;
   }

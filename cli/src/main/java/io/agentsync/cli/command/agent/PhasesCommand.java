@@ -7,8 +7,8 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.invocation.TypedArguments;
 import io.agentsync.cli.runner.CommandRun;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.Names;
-import io.agentsync.model.access.Timeouts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -171,10 +171,10 @@ public final class PhasesCommand extends Subcommand<Integer> {
             TypedArguments.inThisLocale(command),
             stdout,
             until,
-            dropAfter.map(it -> Timeouts.require("--drop-after", it)),
+            dropAfter.map(it -> InternalModel.requireTimeout("--drop-after", it)),
             role,
             capabilities);
-    Duration limit = Timeouts.require(timeout.orElse(DEFAULT_TIMEOUT));
+    Duration limit = InternalModel.requireTimeout(timeout.orElse(DEFAULT_TIMEOUT));
     try (AgentSynchronizer synchronizer = call.store().openOrCreate(limit)) {
       int code = new CommandMember(call, synchronizer, name, settings).runToEnd();
       CommandRun.explainShellSyntax(call, spec, command, code);

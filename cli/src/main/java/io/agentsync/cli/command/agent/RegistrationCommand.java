@@ -1,8 +1,8 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SynchronizedAgentRegistry;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
 import io.agentsync.cli.invocation.ExitCode;
@@ -88,10 +88,10 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
   }
 
   private String hint(AgentSynchronizer synchronizer) {
-    RegistrySurvey survey = Internals.admin(synchronizer).agents();
+    RegistrySurvey survey = InternalAccess.admin(synchronizer).agents();
     call.messages().printProblems(survey.problems());
     List<String> jobs =
-        Internals.admin(synchronizer).reports().agents().agents().stream()
+        InternalAccess.admin(synchronizer).reports().agents().agents().stream()
             .filter(it -> it.name().id().equals(agent))
             .flatMap(it -> it.name().scope().job().stream())
             .toList();
@@ -277,7 +277,7 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
     private Optional<String> runningProcess(AgentSynchronizer synchronizer) {
       Names.require("agent ID", agent);
       try {
-        return Internals.admin(synchronizer).localAgents().otherRunningProcess(agent);
+        return InternalAccess.admin(synchronizer).localAgents().otherRunningProcess(agent);
       } catch (StoreUnreachableException e) {
         throw e;
       } catch (StoreException e) {

@@ -1,8 +1,8 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.JobAdmin.StepAgents;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -65,7 +65,7 @@ final class StepAttempt {
   Optional<Gathered<Object>> await(Duration timeout) throws InterruptedException {
     try (var _ = new ExitDelay()) {
       CompletableFuture<Gathered<Object>> outcome =
-          Internals.admin(synchronizer).job().leadStep(id, agents, timeout);
+          InternalAccess.admin(synchronizer).job().leadStep(id, agents, timeout);
       for (long pause = FIRST_POLL_MILLIS; ; pause = Math.min(2 * pause, POLL_MILLIS)) {
         if (!outcome.isDone() && run.isEmpty() && needsWorker()) {
           work();

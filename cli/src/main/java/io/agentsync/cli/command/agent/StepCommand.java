@@ -1,8 +1,8 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.JobAdmin.StepAgents;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
 import io.agentsync.cli.invocation.ExitCode;
@@ -16,8 +16,8 @@ import io.agentsync.cli.render.JobAdvice;
 import io.agentsync.cli.render.agent.GatherReport;
 import io.agentsync.cli.runner.UnreadInput;
 import io.agentsync.model.Gathered;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.Names;
-import io.agentsync.model.access.Timeouts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -102,7 +102,8 @@ public final class StepCommand extends Subcommand<Integer> {
   public Integer call() throws InterruptedException {
     call.jobFor("step");
     Names.require("step ID", id);
-    Duration limit = Timeouts.require(timeout.orElse(AgentSynchronizer.DEFAULT_TIMEOUT));
+    Duration limit =
+        InternalModel.requireTimeout(timeout.orElse(AgentSynchronizer.DEFAULT_TIMEOUT));
     StageOrigins origins =
         new StageOrigins(
             call,
@@ -130,7 +131,7 @@ public final class StepCommand extends Subcommand<Integer> {
       StepAgents agents;
       try (var _ = WaitingNotice.start(call, synchronizer, id)) {
         agents =
-            Internals.admin(synchronizer)
+            InternalAccess.admin(synchronizer)
                 .job()
                 .prepareForLeadStep(
                     id, input.texts(), input.formerTexts(), limit, call.resumedSince(), origins);
@@ -168,8 +169,8 @@ public final class StepCommand extends Subcommand<Integer> {
         GatherOutput.explain(
             call,
             report.naming(
-                Internals.admin(synchronizer).names(id),
-                Internals.admin(synchronizer).explain(id, report.outcome().generation())));
+                InternalAccess.admin(synchronizer).names(id),
+                InternalAccess.admin(synchronizer).explain(id, report.outcome().generation())));
         attempt.run().ifPresent(it -> it.explainShellSyntax(spec, command));
         return ExitCode.FINDINGS.code();
       }

@@ -1,7 +1,7 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
 import io.agentsync.cli.invocation.ExitCode;
@@ -84,10 +84,10 @@ public final class SyncCommand extends Subcommand<ExitCode> {
 
   private ExitCode arrive(AgentSynchronizer synchronizer, String agent, SyncOptions options) {
     try (var _ = new ExitDelay()) {
-      Internals.admin(synchronizer).localAgents().recordArrivalsOf(agent);
+      InternalAccess.admin(synchronizer).localAgents().recordArrivalsOf(agent);
       Supplier<SyncResult> meet =
           () ->
-              Internals.admin(synchronizer)
+              InternalAccess.admin(synchronizer)
                   .localAgents()
                   .waitingAs(agent, () -> meet(synchronizer, agent, options));
       AtomicReference<Desertion> givenUp = new AtomicReference<>();
@@ -116,7 +116,7 @@ public final class SyncCommand extends Subcommand<ExitCode> {
   private SyncResult meet(AgentSynchronizer synchronizer, String agent, SyncOptions options) {
     try (var _ = WaitingNotice.start(call, synchronizer, id);
         MissedWarning warning =
-            MissedWarning.start(call, Internals.admin(synchronizer), id, agent)) {
+            MissedWarning.start(call, InternalAccess.admin(synchronizer), id, agent)) {
       SyncResult result =
           arrival.others.isEmpty()
               ? synchronizer.meetAsDeclared(id, agent, options)

@@ -1,8 +1,8 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.admin.StoreAdmin;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.render.agent.SyncReport;
 import io.agentsync.model.AgentSyncException;
@@ -33,7 +33,7 @@ final class TimelyRead {
    */
   TimelyRead(AgentSynchronizer synchronizer, Supplier<Duration> rest) {
     this.location = synchronizer.location();
-    this.admin = Internals.admin(synchronizer);
+    this.admin = InternalAccess.admin(synchronizer);
     this.rest = rest;
     var _ = admin.locationExists();
     Duration left = rest.get();
@@ -57,7 +57,7 @@ final class TimelyRead {
   /** Does the same for the heading of an arrival, which may have used up its timeout. */
   static SyncReport withRound(Invocation call, AgentSynchronizer synchronizer, SyncReport report) {
     return call.forPeople() && !call.quiet()
-        ? withRound(Internals.admin(synchronizer), FOR_A_HEADING, report)
+        ? withRound(InternalAccess.admin(synchronizer), FOR_A_HEADING, report)
         : report;
   }
 

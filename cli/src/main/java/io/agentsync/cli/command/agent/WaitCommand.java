@@ -1,7 +1,7 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
 import io.agentsync.cli.invocation.ExitCode;
@@ -106,7 +106,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
               .ask(synchronizer, id.syncId(), () -> awaitFirstArrival(synchronizer, reads, rest));
       gather = reads.of(() -> synchronizer.gathers().status(id.syncId())).flatMap(found -> found);
       if (gather.isPresent() && call.scope().isJob()) {
-        names = reads.of(() -> Internals.admin(synchronizer).names(id.syncId())).orElse(names);
+        names = reads.of(() -> InternalAccess.admin(synchronizer).names(id.syncId())).orElse(names);
       }
       if (resultsDir.isPresent() && gather.isEmpty()) {
         throw CommandException.usage(
@@ -169,7 +169,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
   private ExitCode reportOpen(
       AgentSynchronizer synchronizer, TimelyRead reads, SyncStatus first, Duration waited) {
     Optional<WaitDiagnosis> found =
-        reads.of(() -> Internals.admin(synchronizer).reports().diagnose(id.syncId()));
+        reads.of(() -> InternalAccess.admin(synchronizer).reports().diagnose(id.syncId()));
     SyncDiagnosis diagnosis =
         found
             .map(it -> it.toSyncDiagnosis(Optional.empty()))
@@ -204,7 +204,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
     Instant now = call.time().now().wall();
     Optional<Gathered<Object>> ended =
         report.scope().isJob()
-            ? Internals.admin(synchronizer).job().outcome(id.syncId(), report.generation())
+            ? InternalAccess.admin(synchronizer).job().outcome(id.syncId(), report.generation())
             : synchronizer.gathers().result(id.syncId(), Object.class);
     GatherStatus status =
         ended
@@ -220,7 +220,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
             : new GatherReport(report, status, List.of(), now);
     Optional<WaitDiagnosis> explained = open.filter(any -> ended.isEmpty());
     if (explained.isEmpty() && !status.failures().isEmpty()) {
-      explained = Internals.admin(synchronizer).explain(id.syncId(), report.generation());
+      explained = InternalAccess.admin(synchronizer).explain(id.syncId(), report.generation());
     }
     return GatherOutput.print(call, outcome.naming(names, explained), directory);
   }
@@ -262,7 +262,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
       return synchronizer.getSyncStatus(id.syncId());
     } catch (UnknownSyncPointException e) {
       // Only the diagnosis knows sync points that were cleaned up.
-      return Internals.admin(synchronizer).reports().diagnose(id.syncId()).status();
+      return InternalAccess.admin(synchronizer).reports().diagnose(id.syncId()).status();
     }
   }
 
@@ -292,7 +292,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
     String agent = call.variable(Invocation.AGENT_VARIABLE).orElse(null);
     return agent == null
         ? waiting.get()
-        : Internals.admin(synchronizer).localAgents().waitingAs(agent, waiting);
+        : InternalAccess.admin(synchronizer).localAgents().waitingAs(agent, waiting);
   }
 
   /** Another process of the same agent may still arrive, so this is not an error. */
@@ -321,7 +321,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
         return synchronizer.awaitSyncPoint(id.syncId(), timeout);
       }
       return follows
-          ? Internals.admin(synchronizer)
+          ? InternalAccess.admin(synchronizer)
               .localAgents()
               .awaitFrom(id.syncId(), id.generation(), timeout)
           : synchronizer.awaitSyncPoint(id.syncId(), id.generation(), timeout);

@@ -3,8 +3,8 @@ package io.agentsync.cli.coding.mcp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SynchronizedAgentRegistry;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Proposal;
@@ -345,7 +345,7 @@ class AgentToolsTest {
       assertThat(TestClient.text(answer))
           .startsWith("Nothing was done: the name a is in use by another agent (pid ");
     }
-    assertThat(Internals.admin(client.synchronizer()).syncPointIds()).isEmpty();
+    assertThat(InternalAccess.admin(client.synchronizer()).syncPointIds()).isEmpty();
   }
 
   @Test

@@ -3,8 +3,8 @@ package io.agentsync.cli.coding.mcp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
-import io.agentsync.admin.access.Internals;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.text.Scope;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ class JobToolsTest {
   }
 
   private AgentSynchronizer job(String id) {
-    return Internals.in(client.synchronizer(), Scope.ofJob(id));
+    return InternalAccess.in(client.synchronizer(), Scope.ofJob(id));
   }
 
   private JsonNode gather(Object... more) {
@@ -65,7 +65,7 @@ class JobToolsTest {
   }
 
   private void reopen() {
-    Internals.admin(job("j")).job().reopen(Optional.empty(), false);
+    InternalAccess.admin(job("j")).job().reopen(Optional.empty(), false);
   }
 
   private static String cursor(JsonNode answer) {
@@ -194,7 +194,7 @@ class JobToolsTest {
   @ValueSource(strings = {"check_in", "meet", "gather", "deliver"})
   void job05_eachToolSaysThatTheJobIsCanceled(String tool) {
     deliver("a", "result", "A");
-    Internals.admin(job("j")).job().cancel(Optional.of("obsolete"), false);
+    InternalAccess.admin(job("j")).job().cancel(Optional.of("obsolete"), false);
     assertThat(
             client.ask(
                 tool,

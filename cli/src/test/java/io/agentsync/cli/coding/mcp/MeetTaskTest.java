@@ -2,7 +2,7 @@ package io.agentsync.cli.coding.mcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.text.Scope;
@@ -303,7 +303,7 @@ class MeetTaskTest {
         meet(Map.of("job", "j", "sync_point", "p", "agent", "a", "with", "b"))
             .get("taskId")
             .asString();
-    Internals.admin(Internals.in(client.synchronizer(), Scope.ofJob("j")))
+    InternalAccess.admin(InternalAccess.in(client.synchronizer(), Scope.ofJob("j")))
         .job()
         .cancel(Optional.empty(), false);
     assertThat(get(task).toString()).contains("was canceled", "Do not go on");

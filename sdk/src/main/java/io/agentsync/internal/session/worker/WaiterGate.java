@@ -25,10 +25,10 @@ import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.ArrivalStatus;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
-import io.agentsync.model.access.ModelInternals;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -138,7 +138,7 @@ final class WaiterGate {
 
   private Admission refusal(Arrive other) {
     return new Admission.Refuse(
-        ModelInternals.waitingAlready(
+        InternalModel.waitingAlready(
             other.agent(),
             name.id(),
             name.space().in(context.store().location()),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.access.Internals;
+import io.agentsync.InternalAccess;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.session.ManualClock;
 import io.agentsync.internal.session.ScriptedStore;
@@ -168,9 +168,9 @@ class StoreCleanupTest {
       CleanupOptions old =
           new CleanupOptions(week, Set.of(SyncState.COMPLETED), Optional.of(week), false);
 
-      assertThat(Internals.admin(agent).cleanup(old).removed()).isEmpty();
+      assertThat(InternalAccess.admin(agent).cleanup(old).removed()).isEmpty();
       time.advance(week);
-      assertThat(ids(Internals.admin(agent).cleanup(old))).contains("p", "a");
+      assertThat(ids(InternalAccess.admin(agent).cleanup(old))).contains("p", "a");
     }
   }
 
