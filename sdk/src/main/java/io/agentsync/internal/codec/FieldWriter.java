@@ -29,6 +29,11 @@ final class FieldWriter extends ValueWriter {
   boolean omitsSubclasses;
 
   FieldWriter() {
+    this(Long.MAX_VALUE);
+  }
+
+  FieldWriter(long limit) {
+    super(limit);
     out.writeStartObject();
   }
 

@@ -41,7 +41,8 @@ final class Jackson2Trees {
     return switch (String.valueOf(call(node, "getNodeType"))) {
       case "OBJECT" -> fields(node);
       case "ARRAY" -> children(node);
-      case "STRING", "BINARY" -> call(node, "asText");
+      case "STRING" -> call(node, "asText");
+      case "BINARY" -> call(node, "binaryValue");
       case "NUMBER" -> call(node, "numberValue");
       case "BOOLEAN" -> call(node, "booleanValue");
       case "POJO" -> call(node, "getPojo");

@@ -1,7 +1,6 @@
 package io.agentsync.internal.codec;
 
 import io.agentsync.model.text.ExactNumber;
-import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -55,8 +54,6 @@ final class Json {
   /** The most digits that it takes to identify a double. */
   private static final int DIGITS_OF_DOUBLES = 17;
 
-  private static final int TYPICAL = 512;
-
   /** Holds Jackson, which a process that only reads plain lines does not need to load. */
   static final class Library {
     static final JsonFactory FACTORY =
@@ -71,19 +68,6 @@ final class Json {
 
   static JsonGenerator generator(OutputStream out) {
     return Library.FACTORY.createGenerator(ObjectWriteContext.empty(), out);
-  }
-
-  /** Writes what {@link ValueWriter} leaves to Jackson's mapper. */
-  static String byMapper(Object value) {
-    ByteArrayOutputStream text = new ByteArrayOutputStream(TYPICAL);
-    try (JsonGenerator generator = generator(text)) {
-      PayloadMapper.write(generator, value);
-    } catch (StreamConstraintsException e) {
-      throw UnusableValueException.tooDeep();
-    } catch (JacksonException e) {
-      throw PayloadErrors.ofWriting(e);
-    }
-    return text.toString(StandardCharsets.UTF_8);
   }
 
   static Map<?, ?> read(byte[] bytes) throws DamagedRecordException {

@@ -54,6 +54,17 @@ final class PayloadErrors {
             .formatted(Phrases.count(payloadBytes, "byte"), Phrases.size(Json.LONGEST)));
   }
 
+  /** Returns the error for a payload that was only written up to a number of bytes. */
+  static InvalidRequestException farTooLarge(String agent, int written) {
+    String size = Phrases.size(written);
+    String limit = Phrases.size(Json.LONGEST);
+    return new InvalidRequestException(
+        "The payload of agent %s is too large: it is more than %s as JSON, but the whole arrival must fit in %s. Store the data elsewhere and pass a path or a URL."
+            .formatted(agent, size, limit),
+        "its payload is too large (over %s; the whole arrival must fit in %s)"
+            .formatted(size, limit));
+  }
+
   /** Explains why the mapper could not write a value. */
   static UnusableValueException ofWriting(JacksonException failure) {
     return chain(failure)

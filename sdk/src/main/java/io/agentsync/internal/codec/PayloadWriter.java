@@ -27,6 +27,9 @@ final class PayloadWriter {
   /** Leaves room in the record for the names of the agents. */
   private static final int LONGEST_OF_FAILURE = 224 * 1024;
 
+  /** Writing stops a little beyond a limit, so that a near miss is refused with its exact size. */
+  private static final int MARGIN = 768 * 1024;
+
   private PayloadWriter() {}
 
   /**
@@ -60,8 +63,10 @@ final class PayloadWriter {
    * and to report an {@link UnusableValueException}.
    */
   static Optional<StoredPayload> normalized(String agent, Object payload) {
-    byte[] record = write(payload);
-    if (record.length > Json.LONGEST) {
+    byte[] record = write(payload, false);
+    if (record == null) {
+      throw tooLarge(agent, false);
+    } else if (record.length > Json.LONGEST) {
       throw PayloadErrors.tooLarge(agent, record.length - ENVELOPE, record.length);
     }
     return readBack(payload, record);
@@ -79,26 +84,42 @@ final class PayloadWriter {
       requireAtMostLargest(worker, large.size());
       return Optional.of(large);
     }
-    byte[] record = write(result);
+    byte[] record = write(result, true);
+    if (record == null) {
+      throw tooLarge(worker, true);
+    }
     requireAtMostLargest(worker, record.length - ENVELOPE);
     return readBack(result, record);
   }
 
   /** Does the same for a value that will not be stored. */
   static Optional<StoredPayload> withoutLimit(Object value) {
-    return readBack(value, write(value));
+    return readBack(value, new FieldWriter().put(Json.PAYLOAD, value).toBytes());
+  }
+
+  /** Returns the number of bytes beyond which a value is refused without its exact size. */
+  static int mostWritten(boolean large) {
+    return (large ? ResultLimits.ONE_RESULT : Json.LONGEST) + MARGIN;
+  }
+
+  /** Returns the error for a value beyond {@link #mostWritten}. */
+  static InvalidRequestException tooLarge(String agent, boolean large) {
+    return large
+        ? resultTooLarge(agent, "more than " + Phrases.size(ResultLimits.ONE_RESULT))
+        : PayloadErrors.farTooLarge(agent, mostWritten(false));
   }
 
   private static void requireAtMostLargest(String worker, int size) {
     if (size > ResultLimits.ONE_RESULT) {
-      throw OversizedResult.mark(
-          new InvalidRequestException(
-              "The result of worker %s is too large: it has %s, but %s. Store the data elsewhere, and return a path or a URL."
-                  .formatted(
-                      worker,
-                      Phrases.count(size, "byte"),
-                      Phrases.resultLimit(ResultLimits.ONE_RESULT))));
+      throw resultTooLarge(worker, Phrases.count(size, "byte"));
     }
+  }
+
+  private static InvalidRequestException resultTooLarge(String worker, String size) {
+    return OversizedResult.mark(
+        new InvalidRequestException(
+            "The result of worker %s is too large: it has %s, but %s. Store the data elsewhere, and return a path or a URL."
+                .formatted(worker, size, Phrases.resultLimit(ResultLimits.ONE_RESULT))));
   }
 
   private static Optional<StoredPayload> readBack(Object payload, byte[] record) {
@@ -124,13 +145,16 @@ final class PayloadWriter {
     String reason;
     try {
       if (payload instanceof String text) {
-        reason = text;
-      } else if (write(payload).length - ENVELOPE > LONGEST_OF_FAILURE) {
-        reason = "The payload of agent %s was omitted because it is too large.".formatted(agent);
+        // Masking would copy the whole text, of which only the beginning is kept.
+        reason = FreeText.truncate(text, mostWritten(false));
       } else {
-        // A failure is read by people, so it is enough that its JSON is complete.
-        LossCheck.ofValue(payload, Object.class);
-        return normalized(agent, payload);
+        byte[] record = write(payload, false);
+        if (record != null && record.length - ENVELOPE <= LONGEST_OF_FAILURE) {
+          // A failure is read by people, so it is enough that its JSON is complete.
+          LossCheck.ofValue(payload, Object.class);
+          return readBack(payload, record);
+        }
+        reason = "The payload of agent %s was omitted because it is too large.".formatted(agent);
       }
     } catch (UnusableValueException e) {
       reason = String.valueOf(e.ofPayload(agent).getMessage());
@@ -138,8 +162,15 @@ final class PayloadWriter {
     return Optional.of(PayloadBytes.of(FreeText.reason(reason)));
   }
 
-  private static byte[] write(Object payload) {
-    return new FieldWriter().put(Json.PAYLOAD, payload).toBytes();
+  /** Returns null if the value is beyond {@link #mostWritten}. */
+  private static byte @Nullable [] write(Object payload, boolean large) {
+    try {
+      return new FieldWriter((long) ENVELOPE + mostWritten(large))
+          .put(Json.PAYLOAD, payload)
+          .toBytes();
+    } catch (LimitedBytes.Full e) {
+      return null;
+    }
   }
 
   private static boolean isOptional(Object value) {

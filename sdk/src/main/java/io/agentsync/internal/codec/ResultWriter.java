@@ -87,7 +87,7 @@ public record ResultWriter(Optional<ResultMapper> mapper, boolean large) {
     // An untyped NaN would be refused, but a lead's typed read converts its name back.
     Object value = Payloads.isNonFinite(result) ? String.valueOf(result) : result;
     if (mapper.isPresent()) {
-      return normalized(worker, mapped(mapper.get(), value))
+      return normalized(worker, mapped(worker, mapper.get(), value))
           .map(it -> it instanceof PayloadBytes bytes ? bytes.writtenFrom(value) : it);
     }
     Optional<StoredPayload> written = normalized(worker, value);
@@ -99,9 +99,14 @@ public record ResultWriter(Optional<ResultMapper> mapper, boolean large) {
   }
 
   /** Returns the JDK values that the mapper's JSON stands for. */
-  private static Object mapped(ResultMapper mapper, Object result) {
+  private Object mapped(String worker, ResultMapper own, Object result) {
     DeferredValue.refuse(result.getClass());
-    Object value = parse(textOf(mapper, result));
+    String text = textOf(own, result);
+    if (leastBytesOf(text) > PayloadWriter.mostWritten(large)) {
+      // Parsing would take ten times the memory.
+      throw PayloadWriter.tooLarge(worker, large);
+    }
+    Object value = parse(text);
     if (value == null) {
       throw new UnusableValueException("the result mapper wrote null");
     }
@@ -109,6 +114,11 @@ public record ResultWriter(Optional<ResultMapper> mapper, boolean large) {
       refuseLostData(result);
     }
     return value;
+  }
+
+  /** A mapper may indent its JSON, and write six characters for one. Neither is stored. */
+  private static long leastBytesOf(String json) {
+    return json.chars().mapToLong(it -> it <= ' ' ? 0 : it == '\\' ? -4 : 1).sum();
   }
 
   private static String textOf(ResultMapper mapper, Object result) {

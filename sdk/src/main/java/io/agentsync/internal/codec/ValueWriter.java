@@ -29,11 +29,9 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.TemporalAccessor;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.Currency;
 import java.util.Date;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -43,13 +41,14 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.exc.StreamConstraintsException;
-import tools.jackson.core.util.ByteArrayBuilder;
 
 /**
  * Writes JDK values and plain records as Jackson's mapper does, but without it, because it is slow
@@ -57,10 +56,18 @@ import tools.jackson.core.util.ByteArrayBuilder;
  */
 class ValueWriter {
 
-  private static final int TYPICAL = 384;
+  private final LimitedBytes bytes;
+  final JsonGenerator out;
 
-  private final ByteArrayBuilder bytes = new ByteArrayBuilder(TYPICAL);
-  final JsonGenerator out = Json.generator(bytes);
+  ValueWriter() {
+    this(Long.MAX_VALUE);
+  }
+
+  /** Creates a writer that throws {@link LimitedBytes.Full} beyond a number of bytes. */
+  ValueWriter(long limit) {
+    bytes = new LimitedBytes(limit);
+    out = Json.generator(bytes);
+  }
 
   /** Returns what has been written. Nothing can be added afterward. */
   byte[] toBytes() {
@@ -110,21 +117,43 @@ class ValueWriter {
       writeRecord(record);
     } else if (Jackson2Trees.isNode(value.getClass())) {
       write(Jackson2Trees.unwrap(value));
+    } else if (isTooLongToCopy(value)) {
+      throw new LimitedBytes.Full();
     } else {
       Object simplified = JdkValues.simplified(value);
       if (simplified == null) {
-        out.writeRawValue(Json.byMapper(value));
+        writeByMapper(value);
       } else {
         write(simplified);
       }
     }
   }
 
+  private boolean isTooLongToCopy(Object value) {
+    return value instanceof CharSequence text
+        && writesByToString(value.getClass())
+        && text.length() > bytes.room();
+  }
+
+  private void writeByMapper(Object value) {
+    LimitedBytes json = new LimitedBytes(bytes.room());
+    try (JsonGenerator generator = Json.generator(json)) {
+      PayloadMapper.write(generator, value);
+    } catch (StreamConstraintsException e) {
+      throw UnusableValueException.tooDeep();
+    } catch (JacksonException e) {
+      // The mapper wraps what its output throws.
+      json.requireWithinLimit();
+      throw PayloadErrors.ofWriting(e);
+    }
+    copy(json.toByteArray());
+  }
+
   /** The generator takes raw JSON only as text, which would cost a large result another copy. */
   private void copy(byte[] json) {
     out.writeRawValue("");
     out.flush();
-    bytes.write(json);
+    bytes.write(json, 0, json.length);
   }
 
   /** A collection of the application may have annotations, such as a serializer that masks it. */
@@ -148,20 +177,27 @@ class ValueWriter {
 
   /** Writing uses up a stream, so its elements cannot be checked afterward like other values. */
   private void writeStream(Stream<?> stream) {
-    List<?> elements;
+    AtomicInteger index = new AtomicInteger();
+    out.writeStartArray();
     try (stream) {
-      elements = stream.toList();
+      stream.forEachOrdered(element -> {
+        writeElement(index.getAndIncrement(), element);
+        if (element != null) {
+          LossCheck.ofValue(element, Object.class);
+        }
+      });
+    } catch (UnusableValueException | LimitedBytes.Full e) {
+      throw e;
     } catch (RuntimeException e) {
       throw new UnusableValueException("the stream threw " + Throwables.inOneLine(e));
     }
-    writeAll(elements);
-    LossCheck.ofValue(elements, Object.class);
+    out.writeEndArray();
   }
 
   private void writeMap(Map<?, ?> fields) {
     for (Object name : fields.keySet()) {
       if (!(name instanceof String) && !JdkValues.isNamedByToString(name)) {
-        out.writeRawValue(Json.byMapper(fields));
+        writeByMapper(fields);
         return;
       }
     }
@@ -191,9 +227,9 @@ class ValueWriter {
 
   private void writeArray(Object array) {
     if (array instanceof byte[] binary) {
-      write(Base64.getEncoder().encodeToString(binary));
+      out.writeBinary(binary);
     } else if (array instanceof char[] text) {
-      write(new String(text));
+      out.writeString(text, 0, text.length);
     } else {
       out.writeStartArray();
       for (int i = 0; i < Array.getLength(array); i++) {
