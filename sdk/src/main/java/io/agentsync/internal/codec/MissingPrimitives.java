@@ -24,8 +24,8 @@ final class MissingPrimitives extends ValueDeserializerModifier {
   private static final long serialVersionUID = 1L;
 
   /** For each class, the names and types of the fields that the current conversion has missed. */
-  private static final ThreadLocal<Map<Class<?>, Map<String, Class<?>>>> MISSING =
-      ThreadLocal.withInitial(LinkedHashMap::new);
+  private static final ScopedValue<Map<Class<?>, Map<String, Class<?>>>> MISSING =
+      ScopedValue.newInstance();
 
   private static final ClassValue<AtomicBoolean> WARNED =
       new ClassValue<>() {
@@ -37,13 +37,10 @@ final class MissingPrimitives extends ValueDeserializerModifier {
 
   /** Runs a conversion by a mapper that has this modifier, and warns only if it succeeds. */
   static Object watch(Supplier<Object> conversion) {
-    try {
-      Object value = conversion.get();
-      MISSING.get().forEach(MissingPrimitives::warnAbout);
-      return value;
-    } finally {
-      MISSING.remove();
-    }
+    Map<Class<?>, Map<String, Class<?>>> missing = new LinkedHashMap<>();
+    Object value = ScopedValue.where(MISSING, missing).call(conversion::get);
+    missing.forEach(MissingPrimitives::warnAbout);
+    return value;
   }
 
   private static void warnAbout(Class<?> type, Map<String, Class<?>> fields) {
@@ -91,7 +88,7 @@ final class MissingPrimitives extends ValueDeserializerModifier {
     @Override
     public Object getAbsentValue(DeserializationContext context) {
       Object value = super.getAbsentValue(context);
-      if (parameter != null) {
+      if (parameter != null && MISSING.isBound()) {
         MISSING
             .get()
             .computeIfAbsent(

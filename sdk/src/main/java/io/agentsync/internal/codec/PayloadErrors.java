@@ -139,14 +139,14 @@ final class PayloadErrors {
       return Optional.empty();
     }
     Module mapper = DatabindException.class.getModule();
-    return classesOf(known)
+    return classesOf(known).reversed().stream()
         .filter(type -> !type.getModule().isOpen(type.getPackageName(), mapper))
-        .reduce((outer, inner) -> inner)
+        .findFirst()
         .map(PayloadErrors::howToOpen);
   }
 
   /** Returns the classes that the mapper was working on, the outermost first. */
-  private static Stream<Class<?>> classesOf(JacksonException failure) {
+  private static List<Class<?>> classesOf(JacksonException failure) {
     List<Class<?>> classes = new ArrayList<>();
     for (JacksonException.Reference step : failure.getPath()) {
       Object from = step.from();
@@ -159,7 +159,7 @@ final class PayloadErrors {
     } else if (failure instanceof InvalidDefinitionException e && e.getType() != null) {
       classes.add(e.getType().getRawClass());
     }
-    return classes.stream();
+    return classes;
   }
 
   private static String howToOpen(Class<?> type) {
@@ -220,7 +220,7 @@ final class PayloadErrors {
 
   /** Returns the first line of the innermost message, without a period at its end. */
   private static String rootMessage(Throwable failure) {
-    Throwable root = chain(failure).reduce((outer, inner) -> inner).orElseThrow();
+    Throwable root = chain(failure).toList().getLast();
     String message =
         root instanceof JacksonException known ? known.getOriginalMessage() : root.getMessage();
     return Objects.requireNonNullElse(message, root.toString())

@@ -102,7 +102,7 @@ final class PayloadMapper {
       Object json = PayloadWriter.withoutLimit(value).orElseThrow().parse();
       UnrelatedObjects.refuseWithin(type, json, PayloadMapper::get);
       return Optional.ofNullable(
-          MissingPrimitives.watch(() -> SkippedFields.convertQuietly(get(), json, type)));
+          MissingPrimitives.watch(() -> get().convertValue(json, get().constructType(type))));
     } catch (RuntimeException | LinkageError e) {
       return Optional.empty();
     }

@@ -38,8 +38,7 @@ final class SkippedFields extends DeserializationProblemHandler {
   private static final int LONGEST_LIST = 1000;
 
   /** What the current conversion has skipped. The mapper reports one field at a time. */
-  private static final ThreadLocal<Map<Class<?>, Set<String>>> SKIPPED =
-      ThreadLocal.withInitial(LinkedHashMap::new);
+  private static final ScopedValue<Map<Class<?>, Set<String>>> SKIPPED = ScopedValue.newInstance();
 
   private static final ClassValue<Set<String>> CHECKED =
       new ClassValue<>() {
@@ -49,24 +48,14 @@ final class SkippedFields extends DeserializationProblemHandler {
         }
       };
 
-  /** Converts a payload with a mapper that has this handler. */
+  /** Converts a payload with a mapper that has this handler. Other conversions get no warning. */
   static Object convert(JsonMapper mapper, Object payload, Type type) {
-    try {
-      Object value = mapper.convertValue(payload, mapper.constructType(type));
-      SKIPPED.get().forEach((bean, names) -> warnAbout(mapper, bean, unchecked(bean, names)));
-      return value;
-    } finally {
-      SKIPPED.remove();
-    }
-  }
-
-  /** Does the same for a trial, whose caller looks for what is lost. */
-  static Object convertQuietly(JsonMapper mapper, Object payload, Type type) {
-    try {
-      return mapper.convertValue(payload, mapper.constructType(type));
-    } finally {
-      SKIPPED.remove();
-    }
+    Map<Class<?>, Set<String>> skipped = new LinkedHashMap<>();
+    Object value =
+        ScopedValue.where(SKIPPED, skipped)
+            .call(() -> mapper.convertValue(payload, mapper.constructType(type)));
+    skipped.forEach((bean, names) -> warnAbout(mapper, bean, unchecked(bean, names)));
+    return value;
   }
 
   @Override
@@ -76,7 +65,9 @@ final class SkippedFields extends DeserializationProblemHandler {
       ValueDeserializer<?> reader,
       Object bean,
       String name) {
-    if (reader instanceof BeanDeserializer && !LostFields.isOfJdk(reader.handledType())) {
+    if (SKIPPED.isBound()
+        && reader instanceof BeanDeserializer
+        && !LostFields.isOfJdk(reader.handledType())) {
       SKIPPED.get().computeIfAbsent(reader.handledType(), any -> new LinkedHashSet<>()).add(name);
     }
     return false;
