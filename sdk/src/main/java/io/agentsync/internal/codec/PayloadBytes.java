@@ -110,6 +110,15 @@ final class PayloadBytes implements StoredPayload {
   }
 
   @Override
+  public StoredPayload withRegionsAsIn(StoredPayload stored) {
+    String own = json();
+    return ZonedTimes.occurIn(own)
+        ? new PayloadBytes(
+            ZonedTimes.asIn(stored.json(), own).getBytes(UTF_8), subclasses, mayHaveSets)
+        : this;
+  }
+
+  @Override
   public int size() {
     return json.length;
   }

@@ -61,6 +61,9 @@ final class PayloadMapper {
             .addModule(Jackson2Module.create())
             .addModule(TokenUsageModule.create())
             .addHandler(new SkippedFields())
+            .addHandler(new ZonedTimes())
+            .annotationIntrospector(new PayloadAnnotations())
+            .enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
             .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
             .build();
   }
@@ -301,7 +304,7 @@ final class PayloadMapper {
       if (parser == null) {
         throw tooOld(type);
       }
-      return parser.apply(text);
+      return parser.apply(ZonedTimes.textFor(type, text));
     }
   }
 }

@@ -29,7 +29,7 @@ public final class SameValue {
   /** Compares two values, where empty stands for none. */
   public static boolean test(Optional<StoredPayload> given, Optional<StoredPayload> stored) {
     return (given.isPresent() && stored.isPresent())
-        ? test(given.get(), stored.get())
+        ? test(given.get().withRegionsAsIn(stored.get()), stored.get())
         : (given.isEmpty() && stored.isEmpty());
   }
 

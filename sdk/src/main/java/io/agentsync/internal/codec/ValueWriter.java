@@ -322,7 +322,7 @@ class ValueWriter {
       } else if (time instanceof LocalDateTime) {
         return DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(time);
       } else if (time instanceof OffsetDateTime || time instanceof ZonedDateTime) {
-        return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time);
+        return DateTimeFormatter.ISO_ZONED_DATE_TIME.format(time);
       } else if (time instanceof Year year) {
         return year.getValue();
       } else if (time instanceof Month month) {

@@ -102,8 +102,13 @@ public record JoinRequest(
 
   /** Compares values, because a retry may write the fields of a map in another order. */
   boolean hasPayloadOf(Arrive other) {
-    return payload.equals(other.payload())
-        || payload.map(StoredPayload::parse).equals(other.payload().map(StoredPayload::parse));
+    if (payload.equals(other.payload())) {
+      return true;
+    }
+    StoredPayload stored = other.payload().orElse(null);
+    return stored != null
+        && payload.isPresent()
+        && payload.get().withRegionsAsIn(stored).parse().equals(stored.parse());
   }
 
   /** Returns the same request by a process that has had to open another session. */

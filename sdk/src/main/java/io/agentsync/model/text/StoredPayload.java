@@ -46,6 +46,11 @@ public interface StoredPayload {
     return false;
   }
 
+  /** Returns this value for a comparison with a stored one, whose times may lack their regions. */
+  default StoredPayload withRegionsAsIn(StoredPayload stored) {
+    return this;
+  }
+
   /** Returns the first characters of a large result that cannot be read through this object. */
   default Optional<String> beginning() {
     return Optional.empty();
