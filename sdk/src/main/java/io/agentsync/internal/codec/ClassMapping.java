@@ -149,7 +149,8 @@ final class ClassMapping {
             own != null
                 ? properties
                 : others.stream().filter(it -> settable.test(it) || canReturn(it, field)).toList();
-        if (getters.isEmpty() && !mayBeConstant(field)) {
+        boolean mayBeLock = field.getGenericType() == Object.class;
+        if (getters.isEmpty() && !mayBeConstant(field) && !mayBeLock) {
           withoutGetter.add(field.getName());
         } else {
           doubts.add(new Doubt(field, false, getters));

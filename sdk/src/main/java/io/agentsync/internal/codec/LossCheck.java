@@ -208,7 +208,7 @@ final class LossCheck {
         PayloadMapper.copy(bean.value(), bean.type()).filter(bean.type()::isInstance).orElse(null);
     for (Doubt doubt : bean.doubts()) {
       Object held = valueOf(doubt.field(), bean.value());
-      if (held == null || (copy != null && isSame(held, valueOf(doubt.field(), copy)))) {
+      if (held == null || isDataless(held) || (copy != null && isSame(held, valueOf(doubt.field(), copy)))) {
         continue;
       }
       boolean written =
@@ -221,6 +221,11 @@ final class LossCheck {
             .within(bean.path());
       }
     }
+  }
+
+  /** A field that is declared as {@code Object} may hold a lock. */
+  private static boolean isDataless(Object held) {
+    return held.getClass() == Object.class || DatalessTypes.contain(held.getClass());
   }
 
   /** Returns null also if the field is not accessible, or belongs to a proxy's empty shell. */

@@ -117,13 +117,14 @@ final class LostFields {
         .anyMatch(LostFields::isIgnoredType);
   }
 
-  /** Returns the fields that hold the state of an object, without those that a tool has added. */
+  /** Returns the fields that hold the data of an object, without those that a tool has added. */
   static Stream<Field> fieldsOf(Class<?> type) {
     return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
         .filter(each -> !isGenerated(each))
         .flatMap(each -> Arrays.stream(each.getDeclaredFields()))
         .filter(field -> !field.isSynthetic() && !field.getName().contains("$"))
-        .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0);
+        .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
+        .filter(field -> !DatalessTypes.contain(field.getType()));
   }
 
   /** Returns whether a class is a proxy or a mock, such as {@code Order$HibernateProxy$x7}. */

@@ -38,6 +38,7 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.BeanPropertyWriter;
@@ -68,7 +69,10 @@ final class PayloadMapper {
             .build();
   }
 
-  /** Refuses objects of which nothing would arrive. {@link LossCheck} covers the others. */
+  /**
+   * Omits the getters of {@link DatalessTypes}, and refuses objects of which nothing would arrive.
+   * {@link LossCheck} covers the others.
+   */
   private static final class HiddenFieldsCheck extends ValueSerializerModifier {
     private static final long serialVersionUID = 1L;
 
@@ -76,7 +80,13 @@ final class PayloadMapper {
     public List<BeanPropertyWriter> changeProperties(
         SerializationConfig config,
         BeanDescription.Supplier described,
-        List<BeanPropertyWriter> visible) {
+        List<BeanPropertyWriter> properties) {
+      List<BeanPropertyWriter> visible = new ArrayList<>(properties);
+      for (BeanPropertyDefinition property : described.get().findProperties()) {
+        if (!described.getBeanClass().isRecord() && isOnlyATool(property)) {
+          visible.removeIf(it -> it.getName().equals(property.getName()));
+        }
+      }
       Class<?> type = described.getBeanClass();
       DeferredValue.refuse(type);
       if (visible.isEmpty() && type.isSynthetic()) {
@@ -89,6 +99,14 @@ final class PayloadMapper {
         }
       }
       return visible;
+    }
+
+    /** An object that is given its clock from outside would be left without one. */
+    private static boolean isOnlyATool(BeanPropertyDefinition property) {
+      return DatalessTypes.contain(property.getRawPrimaryType())
+          && !property.hasSetter()
+          && !property.hasConstructorParameter()
+          && !property.isExplicitlyIncluded();
     }
   }
 
