@@ -170,7 +170,8 @@ final class ClassMapping {
   private static @Nullable BeanDeserializerBase reader(JavaType type) {
     try {
       DeserializationContext context = PayloadMapper.get()._deserializationContext();
-      return context.findNonContextualValueDeserializer(type) instanceof BeanDeserializerBase bean
+      return FieldSpellings.unwrap(context.findNonContextualValueDeserializer(type))
+ instanceof BeanDeserializerBase bean
               && bean.getValueInstantiator().canInstantiate()
               && !bean.getValueInstantiator().canCreateUsingDelegate()
               && bean.getPropertyCount() > 0

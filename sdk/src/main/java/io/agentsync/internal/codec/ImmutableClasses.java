@@ -38,7 +38,7 @@ final class ImmutableClasses {
 
   private static Optional<String> lackOf(
       JavaType type, Map<?, ?> object, DeserializationContext context) {
-    if (!(context.findNonContextualValueDeserializer(type) instanceof BeanDeserializer bean)
+    if (!(FieldSpellings.unwrap(context.findNonContextualValueDeserializer(type)) instanceof BeanDeserializer bean)
         || bean.getValueInstantiator().canCreateUsingDelegate()) {
       return Optional.empty();
     }

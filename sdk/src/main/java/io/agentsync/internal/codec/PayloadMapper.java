@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -59,6 +60,9 @@ final class PayloadMapper {
             .addModule(
                 new SimpleModule("missing-primitives")
                     .setDeserializerModifier(new MissingPrimitives()))
+            .addModule(
+                new SimpleModule("field-spellings")
+                    .setDeserializerModifier(new FieldSpellings.Everywhere()))
             .addModule(Jackson2Module.create())
             .addModule(TokenUsageModule.create())
             .addHandler(new SkippedFields())
@@ -281,6 +285,11 @@ final class PayloadMapper {
         throw tooOld(type);
       }
       RecordComponent[] components = type.getRecordComponents();
+      List<String> names = Stream.of(components).map(RecordComponent::getName).toList();
+      FieldSpellings.refuseAlike(
+          type,
+          fields.keySet().stream().map(String::valueOf).filter(it -> !names.contains(it)).toList(),
+          names.stream().filter(it -> !fields.containsKey(it)).toList());
       Class<?>[] types = new Class<?>[components.length];
       Object[] values = new Object[components.length];
       for (int i = 0; i < components.length; i++) {

@@ -7,12 +7,14 @@ import io.agentsync.model.text.StoredPayload;
 import java.lang.reflect.Field;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,8 +56,11 @@ public record RenamedField(String unknown, String missing, boolean certain) {
       // The value can be read, which is all that a replay needs.
       return Optional.empty();
     }
-    Map<String, Fields> before = new TreeMap<>();
-    Map<String, Fields> after = new TreeMap<>();
+    // The built-in mapper has either read a field in another spelling, or refused the result.
+    Comparator<String> names =
+        mapper.isPresent() ? Comparator.naturalOrder() : Comparator.comparing(FieldSpellings::letters);
+    SortedMap<String, Fields> before = new TreeMap<>(names);
+    SortedMap<String, Fields> after = new TreeMap<>(names);
     collect(stored.parse(), "", before);
     collect(again, "", after);
     Optional<RenamedField> doubtful = Optional.empty();
@@ -102,11 +107,11 @@ public record RenamedField(String unknown, String missing, boolean certain) {
     }
   }
 
-  private static void collect(@Nullable Object json, String path, Map<String, Fields> found) {
+  private static void collect(@Nullable Object json, String path, SortedMap<String, Fields> found) {
     if (json instanceof List<?> elements) {
       elements.forEach(it -> collect(it, path, found));
     } else if (json instanceof Map<?, ?> object) {
-      Fields fields = found.computeIfAbsent(path, any -> new Fields(new TreeMap<>()));
+      Fields fields = found.computeIfAbsent(path, any -> new Fields(new TreeMap<>(found.comparator())));
       object.forEach((name, value) -> {
         fields.values().computeIfAbsent(name.toString(), any -> new HashSet<>()).add(value);
         collect(value, path + name + ".", found);

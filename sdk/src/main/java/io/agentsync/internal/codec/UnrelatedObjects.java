@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -87,8 +88,8 @@ final class UnrelatedObjects {
   }
 
   private static Optional<Set<String>> fieldsOfBean(Class<?> type, DeserializationContext context) {
-    if (!(context.findRootValueDeserializer(context.constructType(type))
-            instanceof BeanDeserializerBase bean)
+    ValueDeserializer<?> reader = context.findRootValueDeserializer(context.constructType(type));
+    if (!(FieldSpellings.unwrap(reader) instanceof BeanDeserializerBase bean)
         || bean.hasAnySetter()
         || bean.getValueInstantiator().canCreateUsingDelegate()) {
       return Optional.empty();
@@ -96,6 +97,7 @@ final class UnrelatedObjects {
     Set<String> names =
         bean.isCaseInsensitive() ? new TreeSet<>(String.CASE_INSENSITIVE_ORDER) : new TreeSet<>();
     bean.collectAllPropertyNamesTo(names);
+    names.addAll(FieldSpellings.javaNamesOf(reader));
     bean.properties()
         .forEachRemaining(field ->
             field
