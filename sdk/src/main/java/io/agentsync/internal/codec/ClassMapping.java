@@ -77,6 +77,7 @@ final class ClassMapping {
   private final Class<?> type;
   private final List<String> withoutGetter = new ArrayList<>();
   private final List<String> withoutSetter = new ArrayList<>();
+  private final boolean needsJackson2;
   private final Optional<String> ignoredOnClass;
   private final Map<String, String> ignoredOnProperties = new LinkedHashMap<>();
 
@@ -99,6 +100,7 @@ final class ClassMapping {
             && (serializer instanceof BeanSerializerBase
                 || serializer instanceof UnknownSerializer);
     usesObjectIds = bean.getClassInfo().hasAnnotation(JsonIdentityInfo.class);
+    needsJackson2 = !ownSerializer && Jackson2Annotations.writesItself(type);
     ignoredOnClass = ownSerializer ? Optional.empty() : Jackson2Annotations.changingJson(bean);
     if (isBean) {
       serializer.properties().forEachRemaining(it -> add(config, it.getName(), it.getMember()));
@@ -228,6 +230,9 @@ final class ClassMapping {
    * @param included the properties that are written at this place
    */
   void refuseWriting(Predicate<String> included) {
+    if (needsJackson2) {
+      throw Jackson2Annotations.refusalOfSerializable(type);
+    }
     Optional<String> ignored =
         ignoredOnClass.or(() ->
             ignoredOnProperties.entrySet().stream()

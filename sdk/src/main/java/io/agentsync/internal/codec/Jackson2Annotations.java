@@ -9,23 +9,35 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.JacksonSerializable;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.util.ClassUtil;
 
 /**
- * Finds the annotations of Jackson 2 that the mapper ignores although they make a difference. The
- * SDK does not depend on that library, so it knows them only by name.
+ * Finds the annotations of Jackson 2 that make a difference: those that rename, which the mapper
+ * follows, and those that it would ignore. The SDK does not depend on that library, so it knows
+ * them only by name.
  */
 final class Jackson2Annotations {
 
   private static final String JACKSON_2 = "com.fasterxml.jackson.";
   private static final String OLD = JACKSON_2 + "databind.annotation.";
   private static final String NEW = "tools.jackson.databind.annotation.";
+
+  private static final String SERIALIZABLE = JACKSON_2 + "databind.JsonSerializable";
+
+  /** The methods of the strategies for properties and for enums. Both take the name last. */
+  private static final Set<String> RENAMING =
+      Set.of("nameForGetterMethod", "convertEnumToExternalName");
 
   private static final ClassValue<AtomicBoolean> CHECKED =
       new ClassValue<>() {
@@ -43,10 +55,65 @@ final class Jackson2Annotations {
             .formatted(type.getName(), annotation));
   }
 
+  /** Returns whether a class writes its own JSON, but only for Jackson 2. */
+  static boolean writesItself(Class<?> type) {
+    return isSerializable(type)
+        && !Jackson2Trees.isNode(type)
+        && !JacksonSerializable.class.isAssignableFrom(type);
+  }
+
+  private static boolean isSerializable(@Nullable Class<?> type) {
+    return type != null
+        && (type.getName().equals(SERIALIZABLE)
+            || isSerializable(type.getSuperclass())
+            || Stream.of(type.getInterfaces()).anyMatch(Jackson2Annotations::isSerializable));
+  }
+
+  static UnusableValueException refusalOfSerializable(Class<?> type) {
+    return UnusableValueException.ofType(
+        "%s implements Jackson 2's JsonSerializable, which Jackson 3 would ignore. Implement tools.jackson.databind.JacksonSerializable too, or copy the converted data into a record"
+            .formatted(type.getName()));
+  }
+
+  /** Returns how a class's {@code @JsonNaming} or {@code @EnumNaming} renames. */
+  static Optional<UnaryOperator<String>> naming(AnnotatedClass type, String annotation) {
+    return onlyOld(type)
+        .filter(it -> nameOf(it).equals(annotation))
+        .flatMap(it -> naming(it).stream())
+        .findFirst();
+  }
+
+  /** Returns empty for a strategy that needs more than a name, such as the field's annotations. */
+  private static Optional<UnaryOperator<String>> naming(Annotation annotation) {
+    try {
+      Class<?> type = (Class<?>) annotation.annotationType().getMethod("value").invoke(annotation);
+      Object strategy = ClassUtil.createInstance(type, true);
+      for (Method method : type.getMethods()) {
+        if (RENAMING.contains(method.getName()) && method.trySetAccessible()) {
+          UnaryOperator<String> naming = name -> renamed(strategy, method, name);
+          return Optional.ofNullable(naming.apply("someName")).map(any -> naming);
+        }
+      }
+      return Optional.empty();
+    } catch (ReflectiveOperationException | IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static String renamed(Object strategy, Method method, String name) {
+    Object[] arguments = new Object[method.getParameterCount()];
+    arguments[arguments.length - 1] = name;
+    try {
+      return (String) method.invoke(strategy, arguments);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalArgumentException(
+          "%s cannot rename \"%s\"".formatted(strategy.getClass().getName(), name), e);
+    }
+  }
+
   /** Returns an annotation of a class that would change its JSON. */
   static Optional<String> changingJson(BeanDescription bean) {
-    return ignored(
-            bean.getClassInfo(), it -> changesJson(it, bean.getType()) || changesNames(it, bean))
+    return ignored(bean.getClassInfo(), it -> changesJson(it, bean.getType()) || changesNames(it))
         .findFirst();
   }
 
@@ -66,7 +133,7 @@ final class Jackson2Annotations {
     }
     BeanDescription bean = described.get();
     Set<String> found = new TreeSet<>();
-    ignored(bean.getClassInfo(), it -> changesReading(it) || changesNames(it, bean))
+    ignored(bean.getClassInfo(), it -> changesReading(it) || changesNames(it))
         .forEach(found::add);
     for (BeanPropertyDefinition property : bean.findProperties()) {
       Stream.ofNullable(property.getMutator())
@@ -82,14 +149,16 @@ final class Jackson2Annotations {
     }
   }
 
-  /** An element loses nothing if it also has the new annotation, and that names what to use. */
   private static Stream<String> ignored(Annotated element, Predicate<Annotation> matters) {
+    return onlyOld(element).filter(matters).map(it -> "@" + nameOf(it));
+  }
+
+  /** An element loses nothing if it also has the new annotation, and that names what to use. */
+  private static Stream<Annotation> onlyOld(Annotated element) {
     return element
         .annotations()
         .filter(it -> it.annotationType().getName().startsWith(OLD))
-        .filter(it -> element.annotations().noneMatch(other -> replaces(other, it)))
-        .filter(matters)
-        .map(it -> "@" + nameOf(it));
+        .filter(it -> element.annotations().noneMatch(other -> replaces(other, it)));
   }
 
   private static boolean replaces(Annotation current, Annotation old) {
@@ -124,14 +193,10 @@ final class Jackson2Annotations {
         && has(annotation, "using", "contentUsing", "keyUsing", "converter", "contentConverter");
   }
 
-  private static boolean changesNames(Annotation annotation, BeanDescription bean) {
+  private static boolean changesNames(Annotation annotation) {
     return switch (nameOf(annotation)) {
-      case "EnumNaming", "JsonTypeIdResolver", "JsonTypeResolver" -> true;
-      case "JsonNaming" ->
-          given(annotation, "value")
-              .anyMatch(strategy ->
-                  bean.findProperties().stream()
-                      .anyMatch(it -> !it.isExplicitlyNamed() && renames(strategy, it)));
+      case "JsonTypeIdResolver", "JsonTypeResolver" -> true;
+      case "JsonNaming", "EnumNaming" -> naming(annotation).isEmpty();
       default -> false;
     };
   }
@@ -146,18 +211,6 @@ final class Jackson2Annotations {
   private static boolean hidesFields(Class<?> writtenAs, Class<?> type) {
     return !type.isAssignableFrom(writtenAs)
         && !(LostFields.isOfJdk(writtenAs) && Modifier.isAbstract(writtenAs.getModifiers()));
-  }
-
-  private static boolean renames(Class<?> strategy, BeanPropertyDefinition property) {
-    try {
-      Object name =
-          strategy
-              .getMethod("translate", String.class)
-              .invoke(strategy.getConstructor().newInstance(), property.getName());
-      return !property.getName().equals(name);
-    } catch (ReflectiveOperationException ownStrategy) {
-      return true;
-    }
   }
 
   private static boolean has(Annotation annotation, String... attributes) {

@@ -12,6 +12,7 @@ import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.jsontype.TypeSerializer;
 import tools.jackson.databind.module.SimpleDeserializers;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.module.SimpleSerializers;
@@ -37,7 +38,24 @@ final class Jackson2Module {
         JavaType type,
         BeanDescription.Supplier description,
         JsonFormat.Value format) {
+      if (Jackson2Annotations.writesItself(type.getRawClass())) {
+        return new RefusingWriter();
+      }
       return Jackson2Trees.isNode(type.getRawClass()) ? new NodeWriter() : null;
+    }
+  }
+
+  /** Also reaches the elements of an iterator, which {@link LossCheck} cannot see. */
+  private static final class RefusingWriter extends ValueSerializer<Object> {
+    @Override
+    public void serialize(Object value, JsonGenerator out, SerializationContext context) {
+      throw Jackson2Annotations.refusalOfSerializable(value.getClass());
+    }
+
+    @Override
+    public void serializeWithType(
+        Object value, JsonGenerator out, SerializationContext context, TypeSerializer types) {
+      serialize(value, out, context);
     }
   }
 

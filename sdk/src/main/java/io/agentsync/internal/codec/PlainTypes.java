@@ -25,7 +25,9 @@ final class PlainTypes {
       new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
-          if (isContainer(type)) {
+          if (Jackson2Annotations.writesItself(type)) {
+            return false;
+          } else if (isContainer(type)) {
             return !isAnnotated(type, PlainTypes::changesCollection);
           }
           return !isAnnotated(type, any -> true)
