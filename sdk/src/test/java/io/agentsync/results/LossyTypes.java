@@ -4,10 +4,17 @@ import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonSerializable;
+import com.fasterxml.jackson.databind.PropertyNamingStrategy;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.cfg.MapperConfig;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
+import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.ArrayList;
@@ -16,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /** Types of which the built-in mapper would lose a part. */
@@ -164,18 +172,105 @@ final class LossyTypes {
 
   record Orders(@JsonSerialize(contentUsing = ToStringSerializer.class) List<Long> ids) {}
 
-  @JsonNaming(SnakeCaseStrategy.class)
+  /** Needs the getter, which only Jackson 2 could pass. */
+  static class ByGetter extends PropertyNamingStrategy {
+    @Override
+    public String nameForGetterMethod(MapperConfig<?> config, AnnotatedMethod getter, String name) {
+      return getter.getName();
+    }
+  }
+
+  @JsonNaming(ByGetter.class)
   record Named(String firstName) {}
 
   @Retention(RetentionPolicy.RUNTIME)
   @JacksonAnnotationsInside
-  @JsonNaming(SnakeCaseStrategy.class)
-  @interface SnakeCase {}
+  @JsonSerialize(using = ToStringSerializer.class)
+  @interface AsText {}
 
-  @SnakeCase
+  @AsText
   interface Bundled {}
 
   record Inheriting(String firstName) implements Bundled {}
+
+  interface Masking extends JsonSerializable {
+    @Override
+    default void serialize(JsonGenerator out, SerializerProvider provider) throws IOException {
+      out.writeString("****");
+    }
+
+    @Override
+    default void serializeWithType(
+        JsonGenerator out, SerializerProvider provider, TypeSerializer types) throws IOException {
+      serialize(out, provider);
+    }
+  }
+
+  record Card(String number) implements Masking {}
+
+  record Payment(List<Card> cards) {}
+
+  static class Cards extends ArrayList<String> implements Masking {}
+
+  static class Budget extends Semaphore {
+    private int spent;
+
+    Budget() {
+      super(1);
+    }
+  }
+
+  static class Spending {
+    public int size;
+    private final Budget budget = new Budget();
+  }
+
+  static class Untyped {
+    public int size;
+    private Object data = "";
+
+    static Untyped of(Object data) {
+      Untyped made = new Untyped();
+      made.data = data;
+      return made;
+    }
+  }
+
+  @SuppressWarnings("ClassCanBeStatic")
+  class Inner {
+    public int size;
+  }
+
+  record Inners(Map<String, Optional<Inner>> byName) {}
+
+  interface Shape {}
+
+  static final class Answer {
+    private final String text;
+
+    Answer(String start, String end) {
+      this.text = start + end;
+    }
+
+    Answer(String part, int times) {
+      this.text = part.repeat(times);
+    }
+
+    public String getText() {
+      return text;
+    }
+  }
+
+  static final class Status {
+    public String getText() {
+      return "ready";
+    }
+  }
+
+  static Class<?> local() {
+    class Local {}
+    return Local.class;
+  }
 
   @JsonSerialize(using = ToStringSerializer.class)
   enum Level {

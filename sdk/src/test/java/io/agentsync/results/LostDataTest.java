@@ -101,7 +101,17 @@ class LostDataTest {
         arguments(ResultType.of(LossyTypes.Order.class), "@JsonSerialize on the field \"id\""),
         arguments(ResultType.of(LossyTypes.Orders.class), "@JsonSerialize"),
         arguments(ResultType.of(LossyTypes.Named.class), "@JsonNaming"),
-        arguments(ResultType.of(LossyTypes.Inheriting.class), "@JsonNaming"),
+        arguments(ResultType.of(LossyTypes.Inheriting.class), "@JsonSerialize"),
+        arguments(ResultType.of(LossyTypes.Payment.class), "JsonSerializable"),
+        arguments(ResultType.of(LossyTypes.Spending.class), "\"budget\""),
+        arguments(ResultType.of(LossyTypes.Inner.class), "inner class"),
+        arguments(ResultType.of(LossyTypes.Inners.class), "inner class"),
+        arguments(new ResultType<Box<LossyTypes.Inner>>() {}, "inner class"),
+        arguments(ResultType.of(LossyTypes.local()), "local or anonymous class"),
+        arguments(ResultType.of(LossyTypes.Answer.class), "no constructor"),
+        arguments(ResultType.of(LossyTypes.Status.class), "no setters"),
+        arguments(new ResultType<List<LossyTypes.Shape>>() {}, "is abstract"),
+        arguments(new ResultType<Map<Panel, String>>() {}, "Key deserializer"),
         arguments(ResultType.of(LossyTypes.Level.class), "@JsonSerialize"),
         arguments(ResultType.of(LossyTypes.Headers.class), "@JsonSerialize"));
   }
@@ -151,6 +161,9 @@ class LostDataTest {
         arguments(LossyTypes.Extras.of("key"), "no setter for \"rest\""),
         arguments(new LossyTypes.Page(), "\"total\""),
         arguments(new Panel(Set.of(new Verdict(), new Rejection())), AS_VERDICT),
+        arguments(LossyTypes.Untyped.of("apples"), "\"data\""),
+        arguments(new LossyTypes.Card("4111"), "JsonSerializable"),
+        arguments(new LossyTypes.Cards(), "JsonSerializable"),
         arguments(new LossyTypes.Order(1), "@JsonSerialize"),
         arguments(new LossyTypes.HalfMigrated(1), "@JsonSerialize"),
         arguments(Map.of(LossyTypes.Level.HIGH, 1), "@JsonSerialize"),
@@ -178,6 +191,13 @@ class LostDataTest {
   @Test
   void aLossyElementOfAStreamIsRefused() {
     assertThatThrownBy(() -> send(Stream.of(new Invoice()))).hasMessageContaining("\"amount\"");
+  }
+
+  @Test
+  void aStreamInABeanIsNotStoredUnmasked() {
+    Object cards = Box.of(Stream.of(new LossyTypes.Card("4111")));
+
+    assertThatThrownBy(() -> send(cards)).hasMessageContaining("JsonSerializable");
   }
 
   @Test
@@ -254,6 +274,10 @@ class LostDataTest {
         new WholeTypes.Unchanged(new UUID(1, 2), List.of(), "Ann", 1L),
         new WholeTypes.Implementation(1),
         new WholeTypes.BothVersions("Ann"),
+        new WholeTypes.Tools(),
+        new WholeTypes.ToolWithGetter(),
+        new WholeTypes.Outer(),
+        new WholeTypes.WithoutProblems(null, List.of()),
         new StackTraceElement("A", "b", "A.java", 1));
   }
 

@@ -29,6 +29,8 @@ class UnusableResultsTest extends SyncJobTestBase {
 
   static final class Square implements Shape {}
 
+  record Drawing(Shape shape) {}
+
   private static final Finding UNUSABLE = new Finding("wind", List.of(Reply.of("hello")));
   private static final Finding USABLE = new Finding("wind", List.of());
 
@@ -52,8 +54,15 @@ class UnusableResultsTest extends SyncJobTestBase {
   }
 
   @Test
-  void aTypeThatCannotBeReadCostsThreeCalls() throws Exception {
+  void aTypeThatCannotBeReadCostsNoCall() throws Exception {
     inTurn(Shape.class, input -> new Square()).awaitOutcome();
+
+    assertThat(ran).isEmpty();
+  }
+
+  @Test
+  void aFieldThatCannotBeReadCostsThreeCalls() throws Exception {
+    inTurn(Drawing.class, input -> new Drawing(new Square())).awaitOutcome();
 
     assertThat(ran).hasSize(3);
   }

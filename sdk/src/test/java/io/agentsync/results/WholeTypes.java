@@ -24,19 +24,29 @@ import io.agentsync.results.LossyTypes.Invoice;
 import io.agentsync.results.LossyTypes.Rejection;
 import io.agentsync.results.LossyTypes.Verdict;
 import java.io.IOException;
+import java.text.NumberFormat;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.format.DateTimeFormatter;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Types that resemble the {@link LossyTypes}, but lose nothing by accident. */
 @SuppressWarnings({"UnusedVariable", "UnusedMethod", "FieldCanBeFinal", "serial"})
@@ -332,6 +342,38 @@ final class WholeTypes {
   @JsonNaming(SnakeCaseStrategy.class)
   @tools.jackson.databind.annotation.JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   record BothVersions(String firstName) {}
+
+  static class Tools {
+    public int size;
+    private final Logger log = LoggerFactory.getLogger(getClass());
+    private final System.Logger systemLog = System.getLogger("tools");
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Object monitor = new Object();
+    private final NumberFormat numbers = NumberFormat.getInstance(Locale.ROOT);
+    private final JsonMapper mapper = JsonMapper.shared();
+    private final Clock clock = Clock.systemUTC();
+    private final ExecutorService pool = ForkJoinPool.commonPool();
+  }
+
+  static class ToolWithGetter {
+    public int size;
+    private final DateTimeFormatter format = DateTimeFormatter.ISO_DATE;
+
+    public DateTimeFormatter getFormat() {
+      return format;
+    }
+  }
+
+  static class Outer {
+    public Part part = new Part();
+
+    @SuppressWarnings({"ClassCanBeStatic", "EffectivelyPrivate"})
+    public class Part {
+      public int size;
+    }
+  }
+
+  record WithoutProblems(LossyTypes.@Nullable Shape shape, List<LossyTypes.Answer> problems) {}
 
   private WholeTypes() {}
 }

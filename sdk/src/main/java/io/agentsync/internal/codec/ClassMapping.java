@@ -173,7 +173,7 @@ final class ClassMapping {
     try {
       DeserializationContext context = PayloadMapper.get()._deserializationContext();
       return FieldSpellings.unwrap(context.findNonContextualValueDeserializer(type))
- instanceof BeanDeserializerBase bean
+                  instanceof BeanDeserializerBase bean
               && bean.getValueInstantiator().canInstantiate()
               && !bean.getValueInstantiator().canCreateUsingDelegate()
               && bean.getPropertyCount() > 0

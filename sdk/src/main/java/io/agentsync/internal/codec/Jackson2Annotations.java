@@ -133,8 +133,7 @@ final class Jackson2Annotations {
     }
     BeanDescription bean = described.get();
     Set<String> found = new TreeSet<>();
-    ignored(bean.getClassInfo(), it -> changesReading(it) || changesNames(it))
-        .forEach(found::add);
+    ignored(bean.getClassInfo(), it -> changesReading(it) || changesNames(it)).forEach(found::add);
     for (BeanPropertyDefinition property : bean.findProperties()) {
       Stream.ofNullable(property.getMutator())
           .flatMap(member -> ignored(member, Jackson2Annotations::changesReading))

@@ -15,11 +15,13 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
@@ -36,16 +38,31 @@ final class LossCheck {
 
   private LossCheck() {}
 
-  /** Refuses a type whose values would lose something, also in their fields and elements. */
+  /** Refuses a type whose values would lose something, or could not be read back. */
   static void ofType(Type type) {
-    if (type instanceof Class<?> simple && LostFields.isOfJdk(simple)) {
-      return;
+    if (type instanceof Class<?> simple) {
+      if (isReadWithoutDoubt(simple)) {
+        return;
+      }
+      PayloadMapper.requireFor(simple);
     }
     try {
-      new Types().check(PayloadMapper.get().constructType(type), "", any -> true, 0);
+      JavaType whole = PayloadMapper.get().constructType(type);
+      new Types().check(whole, "", any -> true, 0);
+      UnreadableTypes.refuse(whole);
     } catch (JacksonException | IllegalArgumentException | LinkageError e) {
       // The mapper cannot describe the type. If that matters, writing a value will say so.
     }
+  }
+
+  /** Spares the start of the mapper. A value that already has its type is not converted. */
+  private static boolean isReadWithoutDoubt(Class<?> type) {
+    return LostFields.isOfJdk(type)
+        && (type.isPrimitive()
+            || type.isArray()
+            || !Modifier.isAbstract(type.getModifiers())
+            || Stream.of(String.class, Long.class, List.class, Map.class)
+                .anyMatch(type::isAssignableFrom));
   }
 
   private static final class Types {
@@ -208,7 +225,9 @@ final class LossCheck {
         PayloadMapper.copy(bean.value(), bean.type()).filter(bean.type()::isInstance).orElse(null);
     for (Doubt doubt : bean.doubts()) {
       Object held = valueOf(doubt.field(), bean.value());
-      if (held == null || isDataless(held) || (copy != null && isSame(held, valueOf(doubt.field(), copy)))) {
+      if (held == null
+          || isDataless(held)
+          || (copy != null && isSame(held, valueOf(doubt.field(), copy)))) {
         continue;
       }
       boolean written =

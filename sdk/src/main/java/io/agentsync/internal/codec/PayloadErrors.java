@@ -71,10 +71,13 @@ final class PayloadErrors {
         .filter(UnusableValueException.class::isInstance)
         .map(UnusableValueException.class::cast)
         .findFirst()
-        .orElseGet(() ->
-            UnusableValueException.ofType(
-                closedPackage(failure).orElseGet(() -> rootMessage(failure))))
+        .orElseGet(() -> UnusableValueException.ofType(ofDefinition(failure)))
         .within(path(failure));
+  }
+
+  /** Explains why the mapper cannot handle a class. */
+  static String ofDefinition(JacksonException failure) {
+    return closedPackage(failure).orElseGet(() -> rootMessage(failure));
   }
 
   /** Explains why a payload could not be converted to a type. */
@@ -92,7 +95,7 @@ final class PayloadErrors {
             : expected;
     Optional<String> lack =
         target != null && value instanceof Map<?, ?> object
-            ? ImmutableClasses.explain(target, object, mapper)
+            ? UnreadableTypes.explain(target, object, mapper)
             : Optional.empty();
     if (lack.isPresent() || expected == null) {
       return (path.isEmpty() ? "" : subject(path) + ": ")

@@ -145,6 +145,14 @@ final class PayloadMapper {
     }
   }
 
+  /** Refuses a class that needs the mapper, if the annotations are too old for that. */
+  static void requireFor(Class<?> type) {
+    boolean isPlain = (type.isRecord() || type.isEnum()) && PlainTypes.contain(type);
+    if (!isPlain && !LostFields.isOfJdk(type) && !Jackson2Trees.isNode(type) && !isThere()) {
+      throw tooOld(type);
+    }
+  }
+
   /** Converts a payload that was read from a journal. */
   @SuppressWarnings("unchecked") // Class.cast would refuse the value of a primitive type.
   static <T> T read(Class<T> type, Object payload, String what) {

@@ -58,7 +58,9 @@ public record RenamedField(String unknown, String missing, boolean certain) {
     }
     // The built-in mapper has either read a field in another spelling, or refused the result.
     Comparator<String> names =
-        mapper.isPresent() ? Comparator.naturalOrder() : Comparator.comparing(FieldSpellings::letters);
+        mapper.isPresent()
+            ? Comparator.naturalOrder()
+            : Comparator.comparing(FieldSpellings::letters);
     SortedMap<String, Fields> before = new TreeMap<>(names);
     SortedMap<String, Fields> after = new TreeMap<>(names);
     collect(stored.parse(), "", before);
@@ -111,7 +113,8 @@ public record RenamedField(String unknown, String missing, boolean certain) {
     if (json instanceof List<?> elements) {
       elements.forEach(it -> collect(it, path, found));
     } else if (json instanceof Map<?, ?> object) {
-      Fields fields = found.computeIfAbsent(path, any -> new Fields(new TreeMap<>(found.comparator())));
+      Fields fields =
+          found.computeIfAbsent(path, any -> new Fields(new TreeMap<>(found.comparator())));
       object.forEach((name, value) -> {
         fields.values().computeIfAbsent(name.toString(), any -> new HashSet<>()).add(value);
         collect(value, path + name + ".", found);

@@ -60,7 +60,7 @@ final class UnrelatedObjects {
       if (known != null
           && object.keySet().stream().map(String::valueOf).noneMatch(known::contains)) {
         throw new IllegalArgumentException(
-            ImmutableClasses.explain(type, object, mapper)
+            UnreadableTypes.explain(type, object, mapper)
                 .orElseGet(() ->
                     "it has the fields %s, but %s has the fields %s. Make sure that all agents use the same type"
                         .formatted(

@@ -9,6 +9,8 @@ public final class UnusableValueException extends RuntimeException {
   private enum Fault {
     /** The built-in mapper cannot handle the class, but another mapper might. */
     TYPE,
+    /** The same, although it can write the class. */
+    READING,
     VALUE,
     /** No single field is to blame. */
     DEPTH
@@ -31,6 +33,10 @@ public final class UnusableValueException extends RuntimeException {
 
   static UnusableValueException ofType(String reason) {
     return new UnusableValueException(Fault.TYPE, reason, "");
+  }
+
+  static UnusableValueException unreadable(String reason) {
+    return new UnusableValueException(Fault.READING, reason, "");
   }
 
   static UnusableValueException tooDeep() {
@@ -56,7 +62,14 @@ public final class UnusableValueException extends RuntimeException {
    * @param what how to refer to the result
    */
   public InvalidRequestException ofResult(String what) {
-    return refusal(what, fault == Fault.TYPE ? " " + ResultWriter.USE_OWN_MAPPER : "");
+    return switch (fault) {
+      case TYPE -> refusal(what, " " + ResultWriter.USE_OWN_MAPPER);
+      case READING ->
+          new InvalidRequestException(
+              "%s cannot be read back: %s. %s"
+                  .formatted(what, getMessage(), ResultWriter.USE_OWN_MAPPER));
+      case VALUE, DEPTH -> refusal(what, "");
+    };
   }
 
   private InvalidRequestException refusal(String what, String advice) {

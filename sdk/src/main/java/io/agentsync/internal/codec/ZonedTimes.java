@@ -1,6 +1,7 @@
 package io.agentsync.internal.codec;
 
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.util.Calendar;
 import java.util.Date;
@@ -26,7 +27,7 @@ final class ZonedTimes extends DeserializationProblemHandler {
   private static final Pattern IN_JSON = Pattern.compile('"' + TIME + '"');
 
   private static final Set<Class<?>> WITHOUT_REGION =
-      Set.of(Instant.class, OffsetDateTime.class, Date.class, Calendar.class);
+      Set.of(Instant.class, OffsetDateTime.class, LocalDateTime.class, Date.class, Calendar.class);
 
   /** Returns a text as a type can parse it. */
   static String textFor(Class<?> type, String text) {

@@ -39,7 +39,7 @@ final class ForeignPayloads {
   }
 
   @JsonNaming(SnakeCaseStrategy.class)
-  record OnlyRead(String lastName, int age) {}
+  record FineRenamed(String lastName, int age) {}
 
   abstract static class Cents extends JsonDeserializer<Long> {}
 
@@ -95,7 +95,7 @@ final class ForeignPayloads {
       send(Map.of("name", "Rex", "breed", "pug"), Animal.class);
       send(Map.of("name", "Tom", "lives", 9), Animal.class);
       send(Map.of("items", List.of("apples"), "price", 1), Basket.class);
-      send(Map.of("last_name", "a", "age", 1), OnlyRead.class);
+      send(Map.of("last_name", "a", "age", 1), FineRenamed.class);
       send(Map.of("amount", 1), Converted.class);
       send(new FineAnnotations(List.of()), FineAnnotations.class);
       send(new FineConstant(), FineConstant.class);

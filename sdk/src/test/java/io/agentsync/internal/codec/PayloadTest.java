@@ -62,6 +62,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Every payload is written as the JSON library's mapper would write it. */
@@ -187,7 +188,11 @@ class PayloadTest {
   @ParameterizedTest
   @MethodSource({"plainValues", "valuesForTheMapper"})
   void aPayloadIsWrittenAsTheLibraryWritesIt(Object value) throws Exception {
-    byte[] byMapper = JsonMapper.shared().writeValueAsBytes(Map.of("payload", value));
+    byte[] byMapper =
+        JsonMapper.shared()
+            .writer()
+            .with(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
+            .writeValueAsBytes(Map.of("payload", value));
 
     assertThat(arrived(value))
         .isEqualTo(Optional.ofNullable(Json.readByLibrary(byMapper).get("payload")));

@@ -47,7 +47,7 @@ class PayloadWarningsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"OnlyRead, @JsonNaming", "Converted, @JsonDeserialize"})
+  @CsvSource({"Converted, @JsonDeserialize"})
   void oneWarningNamesTheIgnoredAnnotationsOfJackson2(String type, String annotations) {
     assertThat(about(type)).singleElement().asString().contains("'s " + annotations + ", ");
   }
