@@ -120,12 +120,12 @@ final class ReadBatch {
   }
 
   private void take(String path, OpResult result) {
-    if (result instanceof GetDataResult found) {
-      data.put(path, new Znode(found.getData(), found.getStat()));
-    } else if (result instanceof GetChildrenResult found) {
-      children.put(path, found.getChildren());
-    } else if (result instanceof ErrorResult error && error.getErr() != Code.NONODE.intValue()) {
-      refused.put(path, Code.get(error.getErr()));
+    switch (result) {
+      case GetDataResult found -> data.put(path, new Znode(found.getData(), found.getStat()));
+      case GetChildrenResult found -> children.put(path, found.getChildren());
+      case ErrorResult error when error.getErr() != Code.NONODE.intValue() ->
+          refused.put(path, Code.get(error.getErr()));
+      default -> {}
     }
   }
 }

@@ -3,12 +3,12 @@ package io.agentsync.zookeeper;
 import io.agentsync.zookeeper.ZnodeRequest.Znode;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToIntFunction;
+import java.util.stream.Gatherers;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.NoNodeException;
@@ -122,11 +122,7 @@ record Znodes(EnsembleClient client, boolean guarded) {
 
   /** Splits a list into portions that fit into one request. */
   static <T> List<List<T>> portions(List<T> all, int size) {
-    List<List<T>> portions = new ArrayList<>();
-    for (int from = 0; from < all.size(); from += size) {
-      portions.add(all.subList(from, Math.min(all.size(), from + size)));
-    }
-    return portions;
+    return all.stream().gather(Gatherers.windowFixed(size)).toList();
   }
 
   /** Splits a list into portions that fit into one transaction, given the size of each change. */
