@@ -85,8 +85,8 @@
     <junit.version>6.1.3</junit.version>
     <langchain4j.version>1.26.0</langchain4j.version>
     <mockito.version>5.25.0</mockito.version>
-    <!-- ZooKeeper depends on an older version that has known vulnerabilities. -->
-    <netty.version>4.2.22.Final</netty.version>
+    <!-- The line that ZooKeeper is built for; see docs/internals/decisions.md. -->
+    <netty.version>4.1.142.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
     <slf4j.oldest>1.7.36</slf4j.oldest>
@@ -541,6 +541,7 @@
                   <!-- These come with an aggregator, or with a library that exposes their types in its API. -->
                   <dependency>com.fasterxml.jackson.core:jackson-annotations</dependency>
                   <dependency>com.tngtech.archunit:*</dependency>
+                  <dependency>io.netty:*</dependency>
                   <dependency>net.bytebuddy:byte-buddy</dependency>
                   <dependency>org.apache.zookeeper:zookeeper-jute</dependency>
                   <dependency>org.junit.jupiter:*</dependency>

@@ -21,7 +21,7 @@
       <groupId>io.agentsync</groupId>
       <artifactId>agent-sync-sdk</artifactId>
     </dependency>
-    <!-- Declared here so that users of this library also get this version instead of ZooKeeper's. -->
+    <!-- ZooKeeper needs Netty for TLS, but declares it as optional. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>

@@ -117,6 +117,8 @@ class PagesTest {
     known.addAll(List.of("--record", "--ci"));
     // Options whose values are masked in errors.
     known.addAll(List.of("--password", "--api-key"));
+    // An option of Java.
+    known.add("--enable-native-access");
     // Options of GNU parallel.
     known.addAll(List.of("--retries", "--joblog", "--resume-failed", "--results"));
     // Options of the cluster autoscaler and of dumb-init.

@@ -77,6 +77,11 @@ final class AnswerTimeout {
     traffic.outageStart.compareAndSet(0, since == 0 ? 1 : since);
   }
 
+  /** Returns whether a request has used up a timeout that was neither short nor cut short. */
+  boolean hasWaitedInFull(long start) {
+    return minNanos == MIN_NANOS && System.nanoTime() - start >= nanos;
+  }
+
   boolean isInOutage() {
     return traffic.outageStart.get() != 0;
   }

@@ -87,6 +87,14 @@ final class ClientSettings {
     return config;
   }
 
+  boolean usesTls() {
+    return config.getBoolean(ZKClientConfig.SECURE_CLIENT);
+  }
+
+  boolean wantsHostNameCheck() {
+    return config.getBoolean("zookeeper.ssl.hostnameVerification", true);
+  }
+
   boolean hasDigest() {
     return digest.isPresent();
   }

@@ -4,6 +4,7 @@ import io.agentsync.model.Check;
 import io.agentsync.model.Durations;
 import io.agentsync.model.StoreException;
 import io.agentsync.zookeeper.EnsembleClient.UnansweredException;
+import io.agentsync.zookeeper.ServersCheck.ServerStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -20,7 +21,7 @@ import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.Perms;
-import org.apache.zookeeper.common.X509Exception.SSLContextException;
+import org.apache.zookeeper.common.X509Exception;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 
@@ -37,19 +38,19 @@ record EnsembleCheckup(
   private static final String WRITING = "writing";
   private static final String NOTIFICATIONS = "notifications";
   private static final String CLOCK = "server-clock";
-  private static final Duration MAX_PROBE_TIME = Duration.ofSeconds(2);
   private static final Duration MAX_CLOCK_DIFFERENCE = Duration.ofSeconds(5);
 
   List<Check> run() {
-    List<Check> checks = new ArrayList<>();
+    List<ServerStatus> servers;
     try {
-      checks.addAll(checkServers());
-    } catch (SSLContextException e) {
-      return List.of(
-          Check.problem(
-              "tls",
-              "TLS cannot be set up: " + rootMessage(e),
-              "check the key store and trust store settings in " + settings.source()));
+      servers = location.hosts().stream().map(new ServerProbe(location, settings)::probe).toList();
+    } catch (X509Exception e) {
+      TlsFailure failure = TlsFailure.ofSettings(e, settings);
+      return List.of(Check.problem("tls", failure.found(), failure.remedy()));
+    }
+    List<Check> checks = new ArrayList<>(new ServersCheck(servers).run());
+    if (servers.stream().allMatch(server -> server.tlsFailure().isPresent())) {
+      return checks;
     }
     try {
       checks.add(checkSession());
@@ -58,9 +59,7 @@ record EnsembleCheckup(
           Check.problem(
               SESSION,
               e.reason(),
-              znodes.client().refused()
-                  ? remedyForRefusal()
-                  : "start the servers, then run sync-diag doctor again"));
+              znodes.client().refused() ? remedyForRefusal() : remedyForServers(servers)));
       return checks;
     }
     try {
@@ -75,6 +74,12 @@ record EnsembleCheckup(
     return checks;
   }
 
+  private static String remedyForServers(List<ServerStatus> servers) {
+    return servers.stream().anyMatch(server -> server.tlsFailure().isPresent())
+        ? "fix the problem with each server, then run sync-diag doctor again"
+        : "start the servers, then run sync-diag doctor again";
+  }
+
   private static String remedyForRefusal() {
     return "correct this client's credentials or admit its login, then run sync-diag doctor again";
   }
@@ -85,13 +90,6 @@ record EnsembleCheckup(
       root = root.getCause();
     }
     return String.valueOf(root.getMessage());
-  }
-
-  private List<Check> checkServers() throws SSLContextException {
-    Duration maxWait = location.connectTimeout();
-    Duration timeout = maxWait.compareTo(MAX_PROBE_TIME) < 0 ? maxWait : MAX_PROBE_TIME;
-    ServerProbe probe = new ServerProbe(settings.config(), timeout);
-    return new ServersCheck(location.hosts().stream().map(probe::probe).toList()).run();
   }
 
   private Check checkSession() {

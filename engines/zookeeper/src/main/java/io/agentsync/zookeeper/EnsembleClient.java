@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 final class EnsembleClient implements AutoCloseable {
 
   private static final Duration TO_CLOSE = Duration.ofMillis(500);
+  private static final Duration BEFORE_PROBE = Duration.ofSeconds(2);
+  private static final Duration TO_PROBE = Duration.ofSeconds(1);
 
   private final EnsembleLocation location;
   private final ClientSettings settings;
@@ -34,6 +36,7 @@ final class EnsembleClient implements AutoCloseable {
   private final HeldLocks locks;
   private final KnownAcl knownAcl;
   private final AccessAdvice advice;
+  private final TlsInquiry tls;
 
   EnsembleClient(EnsembleLocation location, ClientSettings settings) {
     this.location = location;
@@ -44,6 +47,7 @@ final class EnsembleClient implements AutoCloseable {
     this.locks = new HeldLocks();
     this.knownAcl = new KnownAcl(new ZnodePaths(location.root()));
     this.advice = new AccessAdvice(location.root(), settings, connection);
+    this.tls = new TlsInquiry(location, settings);
     connection.addListener(timeout::answered);
   }
 
@@ -56,6 +60,7 @@ final class EnsembleClient implements AutoCloseable {
     this.locks = other.locks;
     this.knownAcl = other.knownAcl;
     this.advice = other.advice;
+    this.tls = other.tls;
   }
 
   /**
@@ -230,7 +235,7 @@ final class EnsembleClient implements AutoCloseable {
         return callOnce(request, start);
       } catch (UnansweredException e) {
         if (timeout.isOver(start)) {
-          throw unreachable(e);
+          throw unreachable(start, e);
         }
       }
     }
@@ -333,6 +338,14 @@ final class EnsembleClient implements AutoCloseable {
   }
 
   private ZooKeeper connected(long start) {
+    if (settings.usesTls()
+        && timeout.nanosLeft(start) > BEFORE_PROBE.toNanos()
+        && connection.awaitClient(BEFORE_PROBE::toNanos) == null
+        && !refused()
+        && !connection.closed()) {
+      // The first probe of a busy JVM needs more time than a failed call can spare.
+      tls.begin();
+    }
     ZooKeeper client = connection.awaitClient(() -> timeout.nanosLeft(start));
     if (client == null) {
       if (refused()) {
@@ -344,12 +357,12 @@ final class EnsembleClient implements AutoCloseable {
       throw connection.closed()
           ? new StoreException(
               location.toString(), "the store has been closed. Open it again", null)
-          : unreachable(null);
+          : unreachable(start, null);
     }
     return client;
   }
 
-  private StoreException unreachable(@Nullable Throwable cause) {
+  private StoreException unreachable(long start, @Nullable Throwable cause) {
     String hosts = String.join(", ", location.hosts());
     if (refused()) {
       return new StoreException(
@@ -365,6 +378,13 @@ final class EnsembleClient implements AutoCloseable {
           "the ZooKeeper client cannot start (%s). Check its settings in %s"
               .formatted(EnsembleCheckup.rootMessage(failure), settings.source()),
           failure);
+    }
+    // The other callers must not be prolonged. They retry, or follow a call that has failed.
+    Duration maxWait = timeout.hasWaitedInFull(start) ? TO_PROBE : Duration.ZERO;
+    TlsFailure refusal = tls.failure(maxWait).orElse(null);
+    if (refusal != null) {
+      return new StoreUnreachableException(
+          location.toString(), refusal.sentences(), refusal.cause());
     }
     return new StoreUnreachableException(
         location.toString(),

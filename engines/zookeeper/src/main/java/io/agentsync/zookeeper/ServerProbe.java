@@ -2,6 +2,7 @@ package io.agentsync.zookeeper;
 
 import io.agentsync.model.Durations;
 import io.agentsync.zookeeper.ServersCheck.ServerStatus;
+import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
@@ -11,12 +12,8 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLSocketFactory;
-import org.apache.zookeeper.client.ZKClientConfig;
-import org.apache.zookeeper.common.ClientX509Util;
-import org.apache.zookeeper.common.X509Exception.SSLContextException;
+import org.apache.zookeeper.common.ClientNettyX509Util;
+import org.apache.zookeeper.common.X509Exception;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,29 +25,30 @@ import org.jspecify.annotations.Nullable;
 final class ServerProbe {
 
   private static final int MAX_ANSWER_BYTES = 64 * 1024;
+  private static final Duration MAX_TIME = Duration.ofSeconds(2);
 
+  private final ClientSettings settings;
   private final int timeoutMillis;
 
-  /** Makes TLS connections; null if the client uses none. */
-  private final @Nullable SSLSocketFactory tls;
-
-  private final boolean checksHostName;
+  /** Null if the client uses no TLS. */
+  private final @Nullable SslContext tls;
 
   /**
    * Creates a probe that connects like the client.
    *
-   * @throws SSLContextException if the settings for TLS cannot be used
+   * @throws X509Exception if the settings for TLS cannot be used
    */
-  ServerProbe(ZKClientConfig config, Duration timeout) throws SSLContextException {
-    this.timeoutMillis = Math.toIntExact(timeout.toMillis());
-    if (config.getBoolean(ZKClientConfig.SECURE_CLIENT)) {
-      try (ClientX509Util util = new ClientX509Util()) {
-        this.tls = util.createSSLContext(config).getSocketFactory();
-        this.checksHostName = util.isServerHostnameVerificationEnabled(config);
-      }
-    } else {
-      this.tls = null;
-      this.checksHostName = false;
+  ServerProbe(EnsembleLocation location, ClientSettings settings) throws X509Exception {
+    this.settings = settings;
+    this.timeoutMillis = (int) Math.min(location.connectTimeout().toMillis(), MAX_TIME.toMillis());
+    this.tls = settings.usesTls() ? context(settings) : null;
+  }
+
+  private static SslContext context(ClientSettings settings) throws X509Exception {
+    try (ClientNettyX509Util util = new ClientNettyX509Util()) {
+      return util.createNettySslContextForClient(settings.config());
+    } catch (SSLException | IllegalArgumentException e) {
+      throw new X509Exception(e);
     }
   }
 
@@ -61,33 +59,37 @@ final class ServerProbe {
     try (Socket socket = new Socket()) {
       socket.setSoTimeout(timeoutMillis);
       socket.connect(new InetSocketAddress(name, port), timeoutMillis);
-      return ask(host, tls == null ? socket : encrypt(tls, socket, name, port));
+      try {
+        return tls == null
+            ? ask(host, socket)
+            : ask(host, socket, new TlsExchange(tls, name, port, settings));
+      } catch (SocketTimeoutException e) {
+        return ServerStatus.notZooKeeper(host, noResponse());
+      }
     } catch (IOException | IllegalArgumentException e) {
       return ServerStatus.unreachable(host, reason(e));
     }
   }
 
-  private ServerStatus ask(String host, Socket socket) throws IOException {
+  private static ServerStatus ask(String host, Socket socket) throws IOException {
+    socket.getOutputStream().write(command());
+    return parse(host, socket.getInputStream().readNBytes(MAX_ANSWER_BYTES));
+  }
+
+  private ServerStatus ask(String host, Socket socket, TlsExchange exchange) throws IOException {
     try {
-      socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
-      socket.getOutputStream().flush();
-      byte[] answer = socket.getInputStream().readNBytes(MAX_ANSWER_BYTES);
-      return ServerStatus.parse(host, new String(answer, StandardCharsets.UTF_8));
-    } catch (SocketTimeoutException e) {
-      return ServerStatus.notZooKeeper(host, noResponse());
+      return parse(host, exchange.ask(socket, command(), MAX_ANSWER_BYTES));
+    } catch (SSLException e) {
+      return ServerStatus.tlsFailed(host, TlsFailure.of(host, e, exchange, settings));
     }
   }
 
-  private SSLSocket encrypt(SSLSocketFactory factory, Socket connected, String host, int port)
-      throws IOException {
-    SSLSocket socket = (SSLSocket) factory.createSocket(connected, host, port, true);
-    if (checksHostName) {
-      SSLParameters parameters = socket.getSSLParameters();
-      parameters.setEndpointIdentificationAlgorithm("HTTPS");
-      socket.setSSLParameters(parameters);
-    }
-    socket.startHandshake();
-    return socket;
+  private static byte[] command() {
+    return "srvr".getBytes(StandardCharsets.US_ASCII);
+  }
+
+  private static ServerStatus parse(String host, byte[] answer) {
+    return ServerStatus.parse(host, new String(answer, StandardCharsets.UTF_8));
   }
 
   private String noResponse() {
@@ -95,17 +97,11 @@ final class ServerProbe {
   }
 
   private String reason(Exception e) {
-    if (e instanceof UnknownHostException) {
-      return "unknown host";
-    }
-    if (e instanceof SocketTimeoutException) {
-      return noResponse();
-    }
-    if (e instanceof SSLException) {
-      return "TLS error: " + e.getMessage();
-    }
-    return e instanceof NoRouteToHostException
-        ? "no route to host"
-        : String.valueOf(e.getMessage());
+    return switch (e) {
+      case UnknownHostException _ -> "unknown host";
+      case SocketTimeoutException _ -> noResponse();
+      case NoRouteToHostException _ -> "no route to host";
+      default -> String.valueOf(e.getMessage());
+    };
   }
 }

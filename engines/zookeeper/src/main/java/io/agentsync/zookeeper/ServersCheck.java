@@ -21,6 +21,7 @@ record ServersCheck(List<ServerStatus> servers) {
     RESTRICTED,
     WITHOUT_MAJORITY,
     NOT_ZOOKEEPER,
+    TLS_FAILED,
     UNREACHABLE
   }
 
@@ -30,13 +31,23 @@ record ServersCheck(List<ServerStatus> servers) {
    * @param host the server with its port
    * @param detail its version, or why there is none
    * @param mode {@code leader}, {@code follower}, {@code standalone} or the like, if it serves
+   * @param tlsFailure why TLS has failed, if it has
    */
-  record ServerStatus(String host, Kind kind, String detail, Optional<String> mode) {
+  record ServerStatus(
+      String host,
+      Kind kind,
+      String detail,
+      Optional<String> mode,
+      Optional<TlsFailure> tlsFailure) {
 
     private static final Pattern VERSION =
         Pattern.compile("Zookeeper version: ([0-9][0-9.]*)", Pattern.CASE_INSENSITIVE);
     private static final Pattern MODE = Pattern.compile("(?m)^Mode: (\\S+)");
     private static final Pattern TOO_OLD = Pattern.compile("([0-2]|3\\.[0-5])(\\..*)?");
+
+    private ServerStatus(String host, Kind kind, String detail, Optional<String> mode) {
+      this(host, kind, detail, mode, Optional.empty());
+    }
 
     /** Parses the answer to {@code srvr}. */
     static ServerStatus parse(String host, String answer) {
@@ -59,6 +70,10 @@ record ServersCheck(List<ServerStatus> servers) {
 
     static ServerStatus unreachable(String host, String reason) {
       return new ServerStatus(host, Kind.UNREACHABLE, reason, Optional.empty());
+    }
+
+    static ServerStatus tlsFailed(String host, TlsFailure failure) {
+      return new ServerStatus(host, Kind.TLS_FAILED, "", Optional.empty(), Optional.of(failure));
     }
 
     private boolean hasMode(String wanted) {
@@ -95,6 +110,10 @@ record ServersCheck(List<ServerStatus> servers) {
                   .formatted(host, server.detail()),
               "check that %s is the client port, and that TLS is enabled on both sides or on neither"
                   .formatted(host));
+      case TLS_FAILED -> {
+        TlsFailure failure = server.tlsFailure().orElseThrow();
+        yield missing(failure.found(), failure.remedy());
+      }
       case UNREACHABLE ->
           missing(
               "%s is unreachable: %s".formatted(host, server.detail()),
