@@ -382,10 +382,10 @@
           <version>3.7.0</version>
           <configuration>
             <!--
-              Most tests finish before the C2 compiler would pay off. On two cores, futures would not use the common pool, but a new
-              thread for each task, which hides that a task blocks. Without C2, the default code cache is too small for the tool's tests.
+              Most tests finish before the C2 compiler would pay off. Without C2, the default code cache is too small for the tool's tests.
+              On every machine, the common pool gets the single thread that it has on two cores, so a task that blocks it is noticed.
             -->
-            <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -Djava.awt.headless=true -Djava.util.concurrent.ForkJoinPool.common.parallelism=3 ${default.seed} ${argLine}</argLine>
+            <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -Djava.awt.headless=true -Djava.util.concurrent.ForkJoinPool.common.parallelism=1 ${default.seed} ${argLine}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <useModulePath>false</useModulePath>
             <!-- The tests must not use the developer's stores, caches or settings. TestHomeTest checks this. -->

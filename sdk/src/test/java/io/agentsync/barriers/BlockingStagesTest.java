@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A stage that blocks delays no other agent. The build gives the common pool three threads. */
+/** A stage that blocks delays no other agent. The build gives the common pool one thread. */
 @Timeout(60)
 class BlockingStagesTest {
   private static final Set<String> PAIR = Set.of("ann", "bob");
