@@ -6,13 +6,18 @@ import io.agentsync.cli.help.SubcommandGroup;
 import io.agentsync.cli.help.SubcommandHelp;
 import io.agentsync.cli.invocation.Console;
 import io.agentsync.cli.invocation.GlobalOptions;
+import io.agentsync.cli.testing.Page;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Generates docs/sync-diag.md from the help. {@code scripts/screens} rewrites the page. */
@@ -20,10 +25,13 @@ class CommandReferenceTest {
   private static final Path PAGE = Path.of("..", "docs", "sync-diag.md");
   private static final boolean WRITE = Boolean.getBoolean("agentsync.screens.write");
 
-  /** What the help writes as plain text, but Markdown should show as code. */
+  /**
+   * What the help writes as plain text, but Markdown should show as code. The help has to put the
+   * commands of other programs in backticks itself.
+   */
   private static final Pattern CODE =
       Pattern.compile(
-          "`[^`]+`|(?<![\\w-])(?:-o (?:jsonl?|html|nagios)|--changed (?:keep|repeat)|--?[a-z][a-z-]*|\\$[A-Z_]+|~/[\\w./-]*\\w"
+          "`[^`]+`|(?<![\\w-])(?:-o (?:jsonl?|html|nagios)|--changed (?:keep|repeat)|--[a-z][a-z-]*|-[a-z]\\b|\\$[A-Z_]+|~/[\\w./-]*\\w"
               + "|ID#N|@FILE|TERM=dumb|-(?= ))");
 
   private static final String INTRODUCTION =
@@ -71,6 +79,26 @@ class CommandReferenceTest {
         .isEqualTo(page.toString());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"as with find -print0.", "run `sh -c 'cat \"$1\" - | wc' sh {}` instead"})
+  void theCommandOfAnotherProgramIsLeftWhole(String help) {
+    assertThat(markdown(help)).isEqualTo(help);
+  }
+
+  @Test
+  void everyShortOptionThatThePageMarksIsOneOfTheTools() {
+    Set<String> options = new HashSet<>();
+    CommandLine tool = CommandTree.of(Console.ofProcess(), new GlobalOptions());
+    for (SubcommandGroup group : SubcommandGroup.values()) {
+      group.in(tool).forEach(it -> options.addAll(it.getCommandSpec().optionsMap().keySet()));
+    }
+
+    assertThat(Page.of("docs/sync-diag.md").spans())
+        .filteredOn(span -> span.matches("-\\w+"))
+        .isNotEmpty()
+        .isSubsetOf(options);
+  }
+
   private void section(CommandLine subcommand) {
     SubcommandHelp help = SubcommandHelp.of(subcommand);
     page.append("\n### ").append(subcommand.getCommandName()).append('\n');
@@ -100,9 +128,11 @@ class CommandReferenceTest {
         .append(" |\n");
   }
 
-  /** Appends a paragraph, wrapped at 120 columns. */
+  /** Appends a paragraph, wrapped at 120 columns, but not within code. */
   private void paragraph(String text) {
-    page.append('\n').append(markdown(text).replaceAll("(.{1,120})(?: |$)", "$1\n"));
+    String evenBackticksFollow = "(?=[^`]*+(?:`[^`]*+`[^`]*+)*+$)";
+    page.append('\n')
+        .append(markdown(text).replaceAll("(.{1,120})(?: " + evenBackticksFollow + "|$)", "$1\n"));
   }
 
   private static String markdown(String text) {

@@ -42,10 +42,10 @@ import picocli.CommandLine.Spec;
         last argument. A file is also the command's standard input, unless you add --no-stdin.
 
         No shell is involved. If you need one, pass the input as an argument, and never inside the
-        script: sh -c 'pdftotext "$1" - | llm' sh {}
+        script: `sh -c 'pdftotext "$1" - | llm' sh {}`
 
-        Unlike the command of `exec`, these commands inherit no file descriptors such as 3<file or
-        <(...). Give them a file's path instead.
+        Unlike the command of `exec`, these commands inherit no file descriptors such as `3<file` or
+        `<(...)`. Give them a file's path instead.
 
         A result is what the command prints, as for `step`. If the batch succeeds, `fanout` prints all
         results in the order of the inputs. Otherwise, it prints none, lists the failures, and exits
@@ -119,7 +119,7 @@ public final class FanoutCommand extends Subcommand<Integer> {
 
   @Option(
       names = {"-0", "--null"},
-      description = "The inputs end in NUL instead of a line break, as with find -print0.")
+      description = "The inputs end in NUL instead of a line break, as with `find -print0`.")
   boolean separatedByNul;
 
   @Option(
