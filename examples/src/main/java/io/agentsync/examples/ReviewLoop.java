@@ -52,7 +52,7 @@ class ReviewLoop extends SynchronizedAgent {
     }
     String outcome = approved(phases) ? "Approved" : "Not approved";
     long lastRound = phases.round() - 1;
-    System.out.println(outcome + " in round " + lastRound + ": " + draft(phases).orElse(""));
+    IO.println(outcome + " in round " + lastRound + ": " + draft(phases).orElse(""));
     return Map.of();
   }
 
@@ -73,7 +73,7 @@ class ReviewLoop extends SynchronizedAgent {
   }
 
   private String write(Optional<String> draft, List<Verdict> verdicts) throws InterruptedException {
-    System.out.println(getName() + " is writing");
+    IO.println(getName() + " is writing");
     Thread.sleep(1000); // Call your model here. This stand-in fixes one objection in each round.
     Optional<Verdict> objection = verdicts.stream().filter(it -> !it.approved()).findFirst();
     return draft.orElse("All about " + document + ".")
@@ -81,7 +81,7 @@ class ReviewLoop extends SynchronizedAgent {
   }
 
   private Verdict review(String draft) throws InterruptedException {
-    System.out.println(getName() + " is reviewing");
+    IO.println(getName() + " is reviewing");
     Thread.sleep(1000); // Call your model here.
     return new Verdict(draft.contains("Fixed the " + getName()), getName());
   }

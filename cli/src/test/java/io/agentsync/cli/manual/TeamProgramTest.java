@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
-/** The guide to long-lived teams shows the very programs that are among the examples. */
+/**
+ * The guide to long-lived teams shows the programs that are among the examples, as compact files.
+ */
 class TeamProgramTest {
 
   private static final Page GUIDE = Page.of("docs/teams.md");
@@ -29,16 +31,34 @@ class TeamProgramTest {
         .orElseThrow();
   }
 
+  private static String withoutLastBrace(String source) {
+    return source.substring(0, source.lastIndexOf('}'));
+  }
+
+  private static String withoutJavaImports(String source) {
+    return source.replaceAll("import java\\..*", "");
+  }
+
   @Test
   void theProgramIsReviewLoop() throws IOException {
-    assertThat(example("ReviewLoop"))
-        .isEqualToNormalizingNewlines(GUIDE.program("ReviewLoop.java"));
+    String compact =
+        withoutLastBrace(example("ReviewLoop"))
+            .replace("ReviewLoop", "ReviewAgent")
+            .replace("public static void main", "} void main");
+
+    assertThat(GUIDE.program("ReviewLoop.java"))
+        .isEqualToIgnoringWhitespace("// ReviewLoop.java" + withoutJavaImports(compact));
   }
 
   @Test
   void theProgramWithGuestsIsProcessor() throws IOException {
-    assertThat(example("Processor"))
-        .isEqualToNormalizingNewlines(Page.of("docs/pool.md").program("Processor.java"));
+    String compact =
+        withoutLastBrace(example("Processor"))
+            .replaceAll(
+                "class Processor \\{|private Processor\\(\\) \\{}|(private|public) static", "");
+
+    assertThat(Page.of("docs/pool.md").program("Processor.java"))
+        .isEqualToIgnoringWhitespace("// Processor.java" + withoutJavaImports(compact));
   }
 
   @Test

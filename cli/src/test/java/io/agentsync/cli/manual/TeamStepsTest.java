@@ -172,7 +172,7 @@ class TeamStepsTest {
             .replace("this.document =", "this.sync = job.synchronizer(); this.document =")
             .replace("write(draft, verdicts(phases))", "turn(phases, String.class)")
             .replace("review(draft.get())", "turn(phases, Verdict.class)")
-            .replace("public static void main", ask + JAVA_STAND_INS + "public static void main"));
+            .replace("private Verdict review", ask + JAVA_STAND_INS + "private Verdict review"));
     String source = directory.resolve("ReviewLoop.java").toString();
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", source))
         .isZero();

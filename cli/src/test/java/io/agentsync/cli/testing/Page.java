@@ -24,7 +24,8 @@ public record Page(Path file, List<String> prose, List<Block> blocks) {
 
   private static final Pattern SPAN = Pattern.compile("`([^`]+)`");
   private static final Pattern JAVA_CLASS = Pattern.compile("(?m)^(?:public )?class (\\w+)");
-  private static final Pattern SCRIPT_FILE = Pattern.compile("^(?:#|//) (\\w+\\.(?:py|sh|mjs))");
+  private static final Pattern NAMED_FILE =
+      Pattern.compile("^(?:#|//) (\\w+\\.(?:java|py|sh|mjs))");
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
 
   /**
@@ -40,8 +41,12 @@ public record Page(Path file, List<String> prose, List<Block> blocks) {
     /** Returns the name under which a reader saves the block, if it is a whole program. */
     public Optional<String> fileName() {
       return switch (language) {
-        case "java" -> found(JAVA_CLASS, text()).findFirst().map(name -> name + ".java");
-        case "python", "sh", "js" -> found(SCRIPT_FILE, text()).findFirst();
+        case "java" ->
+            Stream.concat(
+                    found(NAMED_FILE, text()),
+                    found(JAVA_CLASS, text()).map(name -> name + ".java"))
+                .findFirst();
+        case "python", "sh", "js" -> found(NAMED_FILE, text()).findFirst();
         default -> Optional.empty();
       };
     }
