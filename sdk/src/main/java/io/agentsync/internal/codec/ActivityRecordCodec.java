@@ -72,26 +72,24 @@ public final class ActivityRecordCodec {
   }
 
   private static FieldWriter write(FieldWriter out, ActivityRecord record) {
-    if (record instanceof Sampled it) {
-      return sample(begin(out, "sample", it), it.sample());
-    }
-    if (record instanceof Printed it) {
-      ErrorDetailCodec.write(begin(out, "stderr", it), it.detail());
-      return out;
-    }
-    if (record instanceof Queued it) {
-      return begin(out, "queued", it)
-          .put("caller", it.caller())
-          .put("session", it.session())
-          .timeWithClock("since", it.since())
-          .putIfTrue("over", it.over());
-    }
-    if (record instanceof Rejected it) {
-      return begin(out, "rejected", it)
-          .put("syncId", cut(it.syncId()))
-          .put("reason", cut(it.reason()));
-    }
-    return begin(out, "arrived", record);
+    return switch (record) {
+      case Sampled it -> sample(begin(out, "sample", it), it.sample());
+      case Printed it -> {
+        ErrorDetailCodec.write(begin(out, "stderr", it), it.detail());
+        yield out;
+      }
+      case Queued it ->
+          begin(out, "queued", it)
+              .put("caller", it.caller())
+              .put("session", it.session())
+              .timeWithClock("since", it.since())
+              .putIfTrue("over", it.over());
+      case Rejected it ->
+          begin(out, "rejected", it)
+              .put("syncId", cut(it.syncId()))
+              .put("reason", cut(it.reason()));
+      case Arrived it -> begin(out, "arrived", it);
+    };
   }
 
   private static FieldWriter begin(FieldWriter out, String kind, ActivityRecord record) {

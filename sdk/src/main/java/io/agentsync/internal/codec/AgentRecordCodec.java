@@ -191,6 +191,10 @@ public final class AgentRecordCodec {
     };
   }
 
+  /**
+   * The records that every agent writes avoid the switch in {@link #writeRare}, because a JVM takes
+   * several milliseconds to link it.
+   */
   private static void write(FieldWriter out, AgentRecord record) {
     if (record instanceof Head head) {
       head(out, head);
@@ -211,12 +215,7 @@ public final class AgentRecordCodec {
       waited(out, it.waited());
     } else if (record instanceof Heartbeat it) {
       beat(out, it.op(), it.registration(), it.at());
-    } else if (record instanceof Waited it) {
-      waited(beat(out, it.op(), it.registration(), it.at()), it.length());
-    } else if (record instanceof TeamBegins it) {
-      application(beat(out, it.op(), it.registration(), it.at()), NEW_TEAM, it.team());
-    } else if (record instanceof Refused it) {
-      beat(out, it.op(), it.registration(), it.at()).put("refused", true);
+
     } else if (record instanceof Deregister it) {
       out.put("kind", "deregister").put("op", it.op()).put("registration", it.registration());
       out.at(it.at());
@@ -226,9 +225,22 @@ public final class AgentRecordCodec {
               out.put("stopped", true)
                   .putIfAny("teams", stop.teams())
                   .putIfTrue("exited", stop.exited()));
-    } else if (record instanceof Removed it) {
-      out.put("kind", "removed").put("op", it.op()).put("after", it.after());
-      out.put("rotated", it.rotated()).putIfTrue("seal", it.seal()).at(it.at());
+    } else {
+      writeRare(out, record);
+    }
+  }
+
+  private static void writeRare(FieldWriter out, AgentRecord record) {
+    switch (record) {
+      case Waited it -> waited(beat(out, it.op(), it.registration(), it.at()), it.length());
+      case TeamBegins it ->
+          application(beat(out, it.op(), it.registration(), it.at()), NEW_TEAM, it.team());
+      case Refused it -> beat(out, it.op(), it.registration(), it.at()).put("refused", true);
+      case Removed it -> {
+        out.put("kind", "removed").put("op", it.op()).put("after", it.after());
+        out.put("rotated", it.rotated()).putIfTrue("seal", it.seal()).at(it.at());
+      }
+      case Head _, Register _, StatusChange _, Heartbeat _, Deregister _ -> write(out, record);
     }
   }
 

@@ -252,55 +252,62 @@ public final class GatherRecordCodec {
   }
 
   static void write(FieldWriter out, GatherRecord record) {
-    if (record instanceof Start it) {
-      begin(out, "start", it).put("agent", it.agent()).put("session", it.supervisor());
-      out.putIfTrue("inJob", it.inJob()).put("displayName", it.task().displayName());
-      out.put("command", it.task().command()).putIfTrue("stops", it.task().stops());
-    } else if (record instanceof Deliver it) {
-      writeResult(begin(out, "deliver", it).put("agent", it.agent()), it);
-      OriginCodec.write(out, it.origin());
-      it.failure().ifPresent(failure -> write(out, failure));
-    } else if (record instanceof Lead it) {
-      GatherPlan plan = it.plan();
-      begin(out, "gather", it).put("agent", it.agent()).put("session", it.session());
-      if (plan.workers().isEmpty()) {
-        out.put("expect", plan.size());
+    switch (record) {
+      case Start it -> {
+        begin(out, "start", it).put("agent", it.agent()).put("session", it.supervisor());
+        out.putIfTrue("inJob", it.inJob()).put("displayName", it.task().displayName());
+        out.put("command", it.task().command()).putIfTrue("stops", it.task().stops());
       }
-      out.putIfAny("workers", plan.workers()).put("atLeast", plan.atLeast());
-      out.put("timeoutMillis", plan.timeout().toMillis());
-      out.putIfTrue("streams", it.streams()).putIfTrue("stays", it.stays());
-      out.putIfTrue("inProgram", it.inProgram()).put("fanOut", it.fanOut());
-      EndRules rules = plan.endRules();
-      out.putIfTrue("quorum", rules.quorum()).putIfTrue("failFast", rules.failFast());
-      out.put("retryGraceMillis", rules.retryGrace().map(Duration::toMillis));
-      out.put("eachWithinMillis", rules.eachWithin().map(Duration::toMillis));
-      write(out, it.inputs());
-      out.putIfTrue("async", it.async());
-    } else if (record instanceof Inputs it) {
-      write(begin(out, "evidence", it, it.attempt()).put("agent", it.agent()), it.changes());
-    } else if (record instanceof Lose it) {
-      begin(out, "lose", it, it.attempt()).put("agent", it.agent());
-      out.put("start", it.start()).put("reason", it.reason());
-    } else if (record instanceof Evidence it) {
-      CauseCodec.write(begin(out, "evidence", it).put("agent", it.agent()), it.cause());
-    } else if (record instanceof Collect it) {
-      begin(out, "collect", it, it.attempt()).put("agent", it.agent());
-      it.run().ifPresent(run -> out.time("run", run.within()).putIfTrue("first", run.first()));
-    } else if (record instanceof Carry it) {
-      writeResult(begin(out, "carry", it).put("agent", it.delivery().agent()), it.delivery());
-      it.delivery().failure().ifPresent(failure -> write(out, failure));
-      out.put("command", it.command()).putIfTrue("pinned", it.pinned());
-    } else if (record instanceof OriginRecord it) {
-      OriginCodec.write(out, it);
-    } else if (record instanceof Discard it) {
-      begin(out, "discard", it).put("after", it.after()).putIfTrue("unused", it.unused());
-    } else if (record instanceof GiveUp it) {
-      begin(out, "giveup", it).put("agent", it.agent()).put("delivery", it.failure());
-    } else if (record instanceof Reopen it) {
-      begin(out, "reopen", it, it.attempt()).put("after", it.after()).put("actor", it.actor());
-      out.putIfAny("drop", it.dropped());
-      if (it.why() != Reopen.Why.REQUESTED) {
-        out.put("why", it.why().name());
+      case Deliver it -> {
+        writeResult(begin(out, "deliver", it).put("agent", it.agent()), it);
+        OriginCodec.write(out, it.origin());
+        it.failure().ifPresent(failure -> write(out, failure));
+      }
+      case Lead it -> {
+        GatherPlan plan = it.plan();
+        begin(out, "gather", it).put("agent", it.agent()).put("session", it.session());
+        if (plan.workers().isEmpty()) {
+          out.put("expect", plan.size());
+        }
+        out.putIfAny("workers", plan.workers()).put("atLeast", plan.atLeast());
+        out.put("timeoutMillis", plan.timeout().toMillis());
+        out.putIfTrue("streams", it.streams()).putIfTrue("stays", it.stays());
+        out.putIfTrue("inProgram", it.inProgram()).put("fanOut", it.fanOut());
+        EndRules rules = plan.endRules();
+        out.putIfTrue("quorum", rules.quorum()).putIfTrue("failFast", rules.failFast());
+        out.put("retryGraceMillis", rules.retryGrace().map(Duration::toMillis));
+        out.put("eachWithinMillis", rules.eachWithin().map(Duration::toMillis));
+        write(out, it.inputs());
+        out.putIfTrue("async", it.async());
+      }
+      case Inputs it ->
+          write(begin(out, "evidence", it, it.attempt()).put("agent", it.agent()), it.changes());
+      case Lose it -> {
+        begin(out, "lose", it, it.attempt()).put("agent", it.agent());
+        out.put("start", it.start()).put("reason", it.reason());
+      }
+      case Evidence it ->
+          CauseCodec.write(begin(out, "evidence", it).put("agent", it.agent()), it.cause());
+      case Collect it -> {
+        begin(out, "collect", it, it.attempt()).put("agent", it.agent());
+        it.run().ifPresent(run -> out.time("run", run.within()).putIfTrue("first", run.first()));
+      }
+      case Carry it -> {
+        writeResult(begin(out, "carry", it).put("agent", it.delivery().agent()), it.delivery());
+        it.delivery().failure().ifPresent(failure -> write(out, failure));
+        out.put("command", it.command()).putIfTrue("pinned", it.pinned());
+      }
+      case OriginRecord it -> OriginCodec.write(out, it);
+      case Discard it ->
+          begin(out, "discard", it).put("after", it.after()).putIfTrue("unused", it.unused());
+      case GiveUp it ->
+          begin(out, "giveup", it).put("agent", it.agent()).put("delivery", it.failure());
+      case Reopen it -> {
+        begin(out, "reopen", it, it.attempt()).put("after", it.after()).put("actor", it.actor());
+        out.putIfAny("drop", it.dropped());
+        if (it.why() != Reopen.Why.REQUESTED) {
+          out.put("why", it.why().name());
+        }
       }
     }
     out.at(record.at());

@@ -15,15 +15,16 @@ public final class JobRecordCodec {
   /** Returns a record as one JSON object in UTF-8, without a line feed. */
   public static byte[] encode(JobRecord record) {
     FieldWriter out = new FieldWriter();
-    if (record instanceof Cancel it) {
-      out.put("kind", "cancel")
-          .put("op", it.op())
-          .put("actor", it.actor())
-          .put("reason", it.reason());
-    } else if (record instanceof Past it) {
-      out.put("kind", "past").put("job", it.job()).put("used", Timestamps.write(it.used()));
-    } else {
-      out.put("kind", record instanceof Current ? "current" : "checked");
+    switch (record) {
+      case Cancel it ->
+          out.put("kind", "cancel")
+              .put("op", it.op())
+              .put("actor", it.actor())
+              .put("reason", it.reason());
+      case Past it ->
+          out.put("kind", "past").put("job", it.job()).put("used", Timestamps.write(it.used()));
+      case Current _ -> out.put("kind", "current");
+      case Checked _ -> out.put("kind", "checked");
     }
     return out.put("at", Timestamps.write(record.at())).toBytes();
   }

@@ -186,17 +186,21 @@ final class OriginCodec {
 
   /** Writes all fields but the time. */
   static void write(FieldWriter out, OriginRecord record) {
-    if (record instanceof MadeFrom it) {
-      write(out.put("kind", "evidence").put("op", it.op()).put("agent", it.agent()), it.origin());
-    } else if (record instanceof Called it) {
-      out.put("kind", "evidence").put("op", it.op()).put("agent", it.agent());
-      out.put("environment", it.call().environment()).put("resumed", it.call().run());
-      out.putIfTrue("ofLead", it.ofLead());
-    } else if (record instanceof Revise it) {
-      out.put("kind", "revise").put("op", it.op()).put("attempt", it.attempt());
-      out.put("how", it.how().name()).put("workers", it.workers());
-    } else if (record instanceof LaterFormat it) {
-      out.put("kind", FieldWriter.HEAD).put("version", REVISED).put("op", it.op());
+    switch (record) {
+      case MadeFrom it ->
+          write(
+              out.put("kind", "evidence").put("op", it.op()).put("agent", it.agent()), it.origin());
+      case Called it -> {
+        out.put("kind", "evidence").put("op", it.op()).put("agent", it.agent());
+        out.put("environment", it.call().environment()).put("resumed", it.call().run());
+        out.putIfTrue("ofLead", it.ofLead());
+      }
+      case Revise it -> {
+        out.put("kind", "revise").put("op", it.op()).put("attempt", it.attempt());
+        out.put("how", it.how().name()).put("workers", it.workers());
+      }
+      case LaterFormat it ->
+          out.put("kind", FieldWriter.HEAD).put("version", REVISED).put("op", it.op());
     }
   }
 }

@@ -289,7 +289,10 @@ public final class SyncRecordCodec {
     };
   }
 
-  /** Writes a record. Too long to be inlined, so it is compiled only once. */
+  /**
+   * Writes a record. Too long to be inlined, so it is compiled only once. The records of a meeting
+   * avoid the switch in {@link #writeRare}, because a JVM takes several milliseconds to link it.
+   */
   private static void write(FieldWriter out, SyncRecord record) {
     if (record instanceof Arrive it) {
       out.put("kind", "arrive").put("op", it.op()).put("generation", it.generation());
@@ -323,6 +326,8 @@ public final class SyncRecordCodec {
       out.optionalSpec("spec", it.spec()).putIfTrue("declared", it.declared());
       out.optionalAt(it.at());
       PhaseCodec.write(out, it.phase());
+    } else if (record instanceof GatherRecord it) {
+      GatherRecordCodec.write(out, it);
     } else {
       writeRare(out, record);
     }
@@ -366,70 +371,89 @@ public final class SyncRecordCodec {
   }
 
   private static void writeRare(FieldWriter out, SyncRecord record) {
-    if (record instanceof Declare it) {
-      out.put("kind", "declare").put("op", it.op()).put("generation", it.generation());
-      out.spec(it.spec()).at(it.at());
-    } else if (record instanceof Replay it) {
-      out.put("kind", "arrive").put("op", it.op()).put("generation", it.generation());
-      out.put("agent", it.agent()).put("session", it.session()).put("like", it.nonce());
-      out.at(it.at()).putIfTrue("replay", true);
-    } else if (record instanceof Mismatch it) {
-      begin(out, "mismatch", it.op(), it.generation(), it.nonce());
-      out.put("agent", it.agent()).put("session", it.session()).put("expected", it.expected());
-      out.putIfTrue("listed", it.listed());
-      out.at(it.at());
-    } else if (record instanceof Withdraw it) {
-      begin(out, "withdraw", it.op(), it.generation(), it.nonce());
-      out.put("claim", it.claim()).put("agent", it.agent());
-      if (it.because().orElse(null) instanceof WithdrawalReason.Death death) {
-        String kind = death == WithdrawalReason.Death.WHILE_WAITING ? "died" : "restart";
-        out.begin("because").put("kind", kind).end();
-      } else if (it.because().orElse(null) instanceof WithdrawalReason.Failure failure) {
-        CauseCodec.write(out.begin("because").put("kind", "failure"), Optional.of(failure.cause()))
-            .end();
-      } else if (it.because().orElse(null) instanceof WithdrawalReason.GaveUp known) {
-        out.begin("because").put("kind", "gave-up").put("severity", known.severity().name());
-        out.put("foundAt", known.foundAt().toString());
-        CauseCodec.write(out, Optional.of(known.cause())).end();
+    switch (record) {
+      case Declare it -> {
+        out.put("kind", "declare").put("op", it.op()).put("generation", it.generation());
+        out.spec(it.spec()).at(it.at());
       }
-      out.at(it.at());
-    } else if (record instanceof GuestNote it) {
-      PhaseCodec.write(out, it);
-    } else if (record instanceof Lineup it) {
-      PhaseCodec.write(out, it);
-    } else if (record instanceof Excuse it) {
-      begin(out, "excuse", it.op(), it.generation(), it.nonce());
-      out.put("agent", it.agent()).put("actor", it.actor()).put("reason", it.reason()).at(it.at());
-    } else if (record instanceof Extend it) {
-      begin(out, "extend", it.op(), it.generation(), it.nonce());
-      out.put("deadline", it.judged()).putIfTrue("overdue", it.overdue());
-      out.put("byMillis", it.by().toMillis()).putIfTrue("renewal", it.renewal());
-      out.put("actor", it.actor()).put("reason", it.reason()).at(it.at());
-    } else if (record instanceof Timeout it) {
-      begin(out, "timeout", it.op(), it.generation(), it.nonce());
-      out.put("deadline", it.deadline());
-      CauseCodec.write(out, it.cause()).at(it.at());
-    } else if (record instanceof Lost it) {
-      begin(out, "lost", it.op(), it.generation(), it.nonce());
-      out.put("agents", it.agents()).put("reason", it.reason());
-      CauseCodec.write(out, it.cause()).at(it.at());
-    } else if (record instanceof Abort it) {
-      begin(out, "abort", it.op(), it.generation(), it.nonce());
-      out.put("actor", it.actor()).put("reason", it.reason()).putIfAny("claims", it.claims());
-      CauseCodec.write(out, it.cause()).at(it.at());
-    } else if (record instanceof Dismiss it) {
-      begin(out, "abort", it.op(), it.generation(), it.nonce());
-      out.put("actor", "resume").at(it.at()).put("dismissed", it.how().name());
-    } else if (record instanceof Force it) {
-      begin(out, "force", it.op(), it.generation(), it.nonce());
-      out.put("actor", it.actor()).put("reason", it.reason()).put("deadline", it.deadline());
-      CauseCodec.write(out, it.cause()).at(it.at());
-    } else if (record instanceof Removed it) {
-      begin(out, "removed", it.op(), it.generation(), it.nonce());
-      out.put("rotated", it.rotated()).putIfTrue("seal", it.seal()).at(it.at());
-    } else if (record instanceof GatherRecord it) {
-      GatherRecordCodec.write(out, it);
+      case Replay it -> {
+        out.put("kind", "arrive").put("op", it.op()).put("generation", it.generation());
+        out.put("agent", it.agent()).put("session", it.session()).put("like", it.nonce());
+        out.at(it.at()).putIfTrue("replay", true);
+      }
+      case Mismatch it -> {
+        begin(out, "mismatch", it.op(), it.generation(), it.nonce());
+        out.put("agent", it.agent()).put("session", it.session()).put("expected", it.expected());
+        out.putIfTrue("listed", it.listed());
+        out.at(it.at());
+      }
+      case Withdraw it -> {
+        begin(out, "withdraw", it.op(), it.generation(), it.nonce());
+        out.put("claim", it.claim()).put("agent", it.agent());
+        it.because().ifPresent(reason -> write(out, reason));
+        out.at(it.at());
+      }
+      case GuestNote it -> PhaseCodec.write(out, it);
+      case Lineup it -> PhaseCodec.write(out, it);
+      case Excuse it -> {
+        begin(out, "excuse", it.op(), it.generation(), it.nonce());
+        out.put("agent", it.agent())
+            .put("actor", it.actor())
+            .put("reason", it.reason())
+            .at(it.at());
+      }
+      case Extend it -> {
+        begin(out, "extend", it.op(), it.generation(), it.nonce());
+        out.put("deadline", it.judged()).putIfTrue("overdue", it.overdue());
+        out.put("byMillis", it.by().toMillis()).putIfTrue("renewal", it.renewal());
+        out.put("actor", it.actor()).put("reason", it.reason()).at(it.at());
+      }
+      case Timeout it -> {
+        begin(out, "timeout", it.op(), it.generation(), it.nonce());
+        out.put("deadline", it.deadline());
+        CauseCodec.write(out, it.cause()).at(it.at());
+      }
+      case Lost it -> {
+        begin(out, "lost", it.op(), it.generation(), it.nonce());
+        out.put("agents", it.agents()).put("reason", it.reason());
+        CauseCodec.write(out, it.cause()).at(it.at());
+      }
+      case Abort it -> {
+        begin(out, "abort", it.op(), it.generation(), it.nonce());
+        out.put("actor", it.actor()).put("reason", it.reason()).putIfAny("claims", it.claims());
+        CauseCodec.write(out, it.cause()).at(it.at());
+      }
+      case Dismiss it -> {
+        begin(out, "abort", it.op(), it.generation(), it.nonce());
+        out.put("actor", "resume").at(it.at()).put("dismissed", it.how().name());
+      }
+      case Force it -> {
+        begin(out, "force", it.op(), it.generation(), it.nonce());
+        out.put("actor", it.actor()).put("reason", it.reason()).put("deadline", it.deadline());
+        CauseCodec.write(out, it.cause()).at(it.at());
+      }
+      case Removed it -> {
+        begin(out, "removed", it.op(), it.generation(), it.nonce());
+        out.put("rotated", it.rotated()).putIfTrue("seal", it.seal()).at(it.at());
+      }
+      case Arrive _, Ended _, Head _, GatherRecord _ -> write(out, record);
     }
+  }
+
+  private static void write(FieldWriter out, WithdrawalReason reason) {
+    out.begin("because");
+    switch (reason) {
+      case WithdrawalReason.Death death ->
+          out.put("kind", death == WithdrawalReason.Death.WHILE_WAITING ? "died" : "restart");
+      case WithdrawalReason.Failure failure ->
+          CauseCodec.write(out.put("kind", "failure"), Optional.of(failure.cause()));
+      case WithdrawalReason.GaveUp known -> {
+        out.put("kind", "gave-up").put("severity", known.severity().name());
+        out.put("foundAt", known.foundAt().toString());
+        CauseCodec.write(out, Optional.of(known.cause()));
+      }
+    }
+    out.end();
   }
 
   private static ExpectedSpec view(FieldReader in) throws DamagedRecordException {

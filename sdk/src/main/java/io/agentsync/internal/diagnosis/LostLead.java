@@ -96,23 +96,22 @@ public record LostLead(
   }
 
   private static Optional<RootCause> failureOf(JobAgent agent) {
-    Ending ending = agent.ending();
     String name = agent.name();
-    if (ending instanceof Ending.PassedOn it) {
-      return Optional.of(FailedBlockRules.cause(name, it.thrown(), it.at(), Optional.empty()));
-    }
-    if (ending instanceof Ending.Failed it) {
-      return Optional.of(
-          it.thrown()
-              .map(thrown -> FailedBlockRules.cause(name, thrown, it.at(), Optional.empty()))
-              .orElseGet(() -> RootCause.of(reported(it), Set.of(name))));
-    }
-    if (ending instanceof Ending.Died) {
-      LastSign sign =
-          agent.info().map(LastSign::of).orElse(LastSign.NONE.withTime(agent.lastSign()));
-      return Optional.of(RootCause.of(Died.silently(sign), Set.of(name)));
-    }
-    return Optional.empty();
+    return switch (agent.ending()) {
+      case Ending.PassedOn it ->
+          Optional.of(FailedBlockRules.cause(name, it.thrown(), it.at(), Optional.empty()));
+      case Ending.Failed it ->
+          Optional.of(
+              it.thrown()
+                  .map(thrown -> FailedBlockRules.cause(name, thrown, it.at(), Optional.empty()))
+                  .orElseGet(() -> RootCause.of(reported(it), Set.of(name))));
+      case Ending.Died _ -> {
+        LastSign sign =
+            agent.info().map(LastSign::of).orElse(LastSign.NONE.withTime(agent.lastSign()));
+        yield Optional.of(RootCause.of(Died.silently(sign), Set.of(name)));
+      }
+      case Ending.Running _, Ending.Finished _, Ending.Stopped _ -> Optional.empty();
+    };
   }
 
   private static Reason reported(Ending.Failed failed) {

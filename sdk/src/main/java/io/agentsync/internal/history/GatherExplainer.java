@@ -16,6 +16,7 @@ import io.agentsync.internal.syncpoint.GatherRecord;
 import io.agentsync.internal.syncpoint.GatherRecord.Carry;
 import io.agentsync.internal.syncpoint.GatherRecord.Collect;
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
+import io.agentsync.internal.syncpoint.GatherRecord.Discard;
 import io.agentsync.internal.syncpoint.GatherRecord.Evidence;
 import io.agentsync.internal.syncpoint.GatherRecord.GiveUp;
 import io.agentsync.internal.syncpoint.GatherRecord.Inputs;
@@ -195,37 +196,41 @@ record GatherExplainer(SyncPoint point, Map<String, String> names) {
   private Explanation whileOpen(GatherRecord record, Gather gather, boolean hadPlan) {
     boolean counted = gather.lastOp().equals(record.op());
     Status receipt = gather.receipt(record.op()).orElse(Status.RECORDED);
-    if (record instanceof Start && receipt == Status.ALREADY_DELIVERED) {
-      return ignored("the worker came again, but had already delivered a result");
-    } else if (record instanceof Start) {
-      return receipt == Status.UNEXPECTED
-          ? new Explanation(false, "unexpected: started, but the lead did not ask for this worker")
-          : effect(Text.of("started its work", subject(record)));
-    } else if (record instanceof Deliver it) {
-      return delivery(it, receipt, counted);
-    } else if (record instanceof Lead it) {
-      return counted
-          ? effect(hadPlan ? "joined the wait as a lead" : waitsFor(it.plan()))
-          : new Explanation(
-              false,
-              Text.format(
-                  "refused: asked for %s, but the first lead asked for %s",
-                  workers(it.plan()), workers(gather.plan().orElseThrow())));
-    } else if (record instanceof Lose it) {
-      return counted
-          ? effect(Text.of("was lost: ", Text.quote(it.reason())))
-          : ignored("the worker was not awaited, or had started again");
-    } else if (record instanceof Evidence it) {
-      return it.cause()
-          .map(cause -> effect("has no result; the recorded cause is " + cause.kind()))
-          .orElse(ignored("its cause cannot be read"));
-    } else if (record instanceof GiveUp) {
-      return counted
-          ? effect("did not start again in time, so its failure counts")
-          : ignored("the gather was no longer waiting for that retry");
-    } else if (record instanceof Collect) {
-      return ignored("the gather had not ended");
-    }
+    return switch (record) {
+      case Start _ when receipt == Status.ALREADY_DELIVERED ->
+          ignored("the worker came again, but had already delivered a result");
+      case Start _ when receipt == Status.UNEXPECTED ->
+          new Explanation(false, "unexpected: started, but the lead did not ask for this worker");
+      case Start _ -> effect(Text.of("started its work", subject(record)));
+      case Deliver it -> delivery(it, receipt, counted);
+      case Lead it ->
+          counted
+              ? effect(hadPlan ? "joined the wait as a lead" : waitsFor(it.plan()))
+              : new Explanation(
+                  false,
+                  Text.format(
+                      "refused: asked for %s, but the first lead asked for %s",
+                      workers(it.plan()), workers(gather.plan().orElseThrow())));
+      case Lose it ->
+          counted
+              ? effect(Text.of("was lost: ", Text.quote(it.reason())))
+              : ignored("the worker was not awaited, or had started again");
+      case Evidence it ->
+          it.cause()
+              .map(cause -> effect("has no result; the recorded cause is " + cause.kind()))
+              .orElse(ignored("its cause cannot be read"));
+      case GiveUp _ ->
+          counted
+              ? effect("did not start again in time, so its failure counts")
+              : ignored("the gather was no longer waiting for that retry");
+      case Collect _ -> ignored("the gather had not ended");
+      case Discard _ -> discarding(gather);
+      case Reopen _, Inputs _, OriginRecord _, Carry _ ->
+          throw new IllegalArgumentException("Already explained: " + record);
+    };
+  }
+
+  private static Explanation discarding(Gather gather) {
     if (gather.isUnused()) {
       return effect("the job's program returned without using the gather, which ended it");
     }

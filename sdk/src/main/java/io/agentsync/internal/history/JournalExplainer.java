@@ -108,12 +108,14 @@ public final class JournalExplainer {
     }
     JournalExplainer explainer = new JournalExplainer(journal, scope, changes);
     for (JournalTranscript.Line line : journal.lines()) {
-      if (line instanceof JournalTranscript.Written written) {
-        explainer.explainWithEnd(written.record());
-      } else if (line instanceof JournalTranscript.Damaged damaged) {
-        explainer.lines.add(remark("damaged", text(damaged.problem()) + "; ignored"));
-      } else if (line instanceof JournalTranscript.Torn torn) {
-        explainer.lines.add(remark("torn", text(torn.remains()) + "; ignored"));
+      switch (line) {
+        case JournalTranscript.Written written -> explainer.explainWithEnd(written.record());
+        case JournalTranscript.Damaged damaged -> {
+          explainer.lines.add(remark("damaged", text(damaged.problem()) + "; ignored"));
+        }
+        case JournalTranscript.Torn torn -> {
+          explainer.lines.add(remark("torn", text(torn.remains()) + "; ignored"));
+        }
       }
     }
     explainer.point.open().ifPresent(open -> explainer.explainOpen(open, now));

@@ -199,38 +199,41 @@ record RecordExplainer(SyncPoint point, Scope scope) {
           ? effect("stopped waiting; the gather stays open")
           : ignored("this lead was not waiting");
     }
-    if (arrived && record.because().orElse(null) instanceof WithdrawalReason.Death death) {
-      return effect(
-          switch (death) {
-            case WHILE_WAITING -> "withdrawn, because its process had died while it was waiting";
-            case BEFORE_RESTART ->
-                "withdrawn, because its process had died and the team was restarted";
-          });
-    }
-    if (arrived && record.because().orElse(null) instanceof WithdrawalReason.Failure failure) {
-      CauseText cause =
-          new CauseText(
-              StoredReasons.read(failure.cause()),
-              Severity.ERROR,
-              scope,
-              record.at().wall(),
-              CauseText.Occasion.ENDED_BARRIER);
-      return effect(Text.of("withdrawn by executeAll, because ", cause.message()));
-    }
     if (arrived) {
-      Generation left = generation.orElseThrow();
-      return effect(
-          Text.format(
-              "withdrew, leaving %s of %s%s",
-              left.arrived().size(),
-              left.spec().required().size(),
-              record.because().orElse(null) instanceof WithdrawalReason.GaveUp known
-                  ? Text.of("; ", Desertions.inWords(known, scope))
-                  : ""));
+      return effect(withdrawal(record, generation.orElseThrow()));
     }
     return point.fate(record.claim(), record.generation()) == ArrivalFate.WITHDRAWN
         ? effect("withdrew an arrival that is not in the journal yet")
         : ignored("no such arrival in this journal");
+  }
+
+  private Text withdrawal(Withdraw record, Generation left) {
+    Text withdrew =
+        Text.format(
+            "withdrew, leaving %s of %s", left.arrived().size(), left.spec().required().size());
+    return switch (record.because().orElse(null)) {
+      case null -> withdrew;
+      case WithdrawalReason.GaveUp known ->
+          Text.of(withdrew, "; ", Desertions.inWords(known, scope));
+      case WithdrawalReason.Death death ->
+          Text.of(
+              switch (death) {
+                case WHILE_WAITING ->
+                    "withdrawn, because its process had died while it was waiting";
+                case BEFORE_RESTART ->
+                    "withdrawn, because its process had died and the team was restarted";
+              });
+      case WithdrawalReason.Failure failure -> {
+        CauseText cause =
+            new CauseText(
+                StoredReasons.read(failure.cause()),
+                Severity.ERROR,
+                scope,
+                record.at().wall(),
+                CauseText.Occasion.ENDED_BARRIER);
+        yield Text.of("withdrawn by executeAll, because ", cause.message());
+      }
+    };
   }
 
   Explanation timeout(Timeout record) {

@@ -4,15 +4,20 @@ import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherRecord;
+import io.agentsync.internal.syncpoint.GatherRecord.Carry;
+import io.agentsync.internal.syncpoint.GatherRecord.Collect;
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Discard;
+import io.agentsync.internal.syncpoint.GatherRecord.Evidence;
 import io.agentsync.internal.syncpoint.GatherRecord.GiveUp;
+import io.agentsync.internal.syncpoint.GatherRecord.Inputs;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JournalTranscript;
+import io.agentsync.internal.syncpoint.OriginRecord;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
@@ -96,24 +101,30 @@ public final class WaitReplay {
   }
 
   private void noteInGather(GatherRecord record, Gather gather) {
-    if (record instanceof Lead it && gather.receipt(it.op()).isPresent()) {
-      arrive(it.asArrival(gather.number()));
-    } else if (record instanceof Start it && gather.open()) {
-      tries.start(it);
-      acted(it.agent(), it.op(), it.at());
-    } else if (record instanceof Deliver it) {
-      if (tries.deliver(it, gather)) {
+    switch (record) {
+      case Lead it when gather.receipt(it.op()).isPresent() ->
+          arrive(it.asArrival(gather.number()));
+      case Start it when gather.open() -> {
+        tries.start(it);
         acted(it.agent(), it.op(), it.at());
       }
-    } else if (record instanceof Lose it && gather.lastOp().equals(it.op())) {
-      tries.lose(it);
-      acted(it.agent(), it.op(), it.at());
-    } else if (record instanceof GiveUp it && isEnd(it.op())) {
-      acted(it.agent(), it.op(), it.at());
-    } else if (record instanceof Reopen it && gather.nonce().equals(it.op())) {
-      repaired(it.at(), it.actor(), reopening(it), Optional.empty());
-    } else if (record instanceof Discard it && isEnd(it.op())) {
-      discarded = true;
+      case Deliver it -> {
+        if (tries.deliver(it, gather)) {
+          acted(it.agent(), it.op(), it.at());
+        }
+      }
+      case Lose it when gather.lastOp().equals(it.op()) -> {
+        tries.lose(it);
+        acted(it.agent(), it.op(), it.at());
+      }
+      case GiveUp it when isEnd(it.op()) -> acted(it.agent(), it.op(), it.at());
+      case Reopen it when gather.nonce().equals(it.op()) ->
+          repaired(it.at(), it.actor(), reopening(it), Optional.empty());
+      case Discard it when isEnd(it.op()) -> discarded = true;
+      case Lead _, Start _, Lose _, GiveUp _, Reopen _, Discard _ -> {
+        // The record has had no effect on this attempt.
+      }
+      case Evidence _, Inputs _, Collect _, Carry _, OriginRecord _ -> {}
     }
   }
 

@@ -160,21 +160,19 @@ public record ReopenOperation(
   }
 
   private Why why() {
-    if (purpose instanceof Retry retry) {
-      return switch (retry) {
-        case FAILED, NAMED -> Why.REQUESTED;
-        case RESUMED -> Why.RESUMED;
-        case KEEPING_PARTIAL -> Why.RESUMED_KEEPING;
-        case STEP -> Why.RETRIED;
-      };
-    }
-    if (purpose instanceof Replace) {
-      return Why.OTHER_INPUTS;
-    }
-    if (purpose instanceof Changed) {
-      return Why.CHANGED;
-    }
-    return purpose instanceof Redo ? Why.REDO : Why.LOST_RESULTS;
+    return switch (purpose) {
+      case Retry retry ->
+          switch (retry) {
+            case FAILED, NAMED -> Why.REQUESTED;
+            case RESUMED -> Why.RESUMED;
+            case KEEPING_PARTIAL -> Why.RESUMED_KEEPING;
+            case STEP -> Why.RETRIED;
+          };
+      case Replace _ -> Why.OTHER_INPUTS;
+      case Changed _ -> Why.CHANGED;
+      case Redo _ -> Why.REDO;
+      case Drop _ -> Why.LOST_RESULTS;
+    };
   }
 
   private Set<String> dropped(Gather newest) {

@@ -126,19 +126,17 @@ public record RepairOperation(
           "Nothing was changed: the gather \"%s\" in %s has no lead yet, so no one is waiting. Start the lead, or abort the gather."
               .formatted(syncId, store));
     }
-    if (repair instanceof SyncRepair.Excuse excuse) {
-      return excuse(open, excuse.agent(), now, op);
-    }
-    if (repair instanceof SyncRepair.Extend extend) {
-      return extend(open, extend.by(), now, op);
-    }
     long number = open.number();
     String nonce = open.nonce();
     Optional<String> reason = repair.reason();
-    return Optional.of(
-        repair instanceof SyncRepair.Force
-            ? new Force(op, number, nonce, actor, reason, Optional.empty(), Optional.empty(), now)
-            : new Abort(op, number, nonce, actor, reason, now));
+    return switch (repair) {
+      case SyncRepair.Excuse excuse -> excuse(open, excuse.agent(), now, op);
+      case SyncRepair.Extend extend -> extend(open, extend.by(), now, op);
+      case SyncRepair.Force _ ->
+          Optional.of(
+              new Force(op, number, nonce, actor, reason, Optional.empty(), Optional.empty(), now));
+      case SyncRepair.Abort _ -> Optional.of(new Abort(op, number, nonce, actor, reason, now));
+    };
   }
 
   private Optional<SyncRecord> excuse(Generation open, String agent, Moment now, String op) {

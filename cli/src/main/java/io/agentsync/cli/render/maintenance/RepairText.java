@@ -167,24 +167,24 @@ record RepairText(SyncRepair repair, boolean dryRun, WaitRepair result, Instant 
   }
 
   private Text refusalWhileOpen() {
-    if (repair instanceof SyncRepair.Excuse excuse && after().arrived().contains(excuse.agent())) {
-      return Text.format("%s has already arrived in %s", Text.agent(excuse.agent()), generation());
-    }
-    if (repair instanceof SyncRepair.Excuse excuse && after().excused().contains(excuse.agent())) {
-      return Text.format("%s is already excused from %s", Text.agent(excuse.agent()), generation());
-    }
-    if (repair instanceof SyncRepair.Extend && after().state() == SyncState.READY) {
-      return Text.of(
-          "%s has no deadline yet. The timeout starts when the first agent arrives."
-              .formatted(generation()));
-    }
-    return repair instanceof SyncRepair.Extend
-        ? Text.of(
-            "another operator has just changed the deadline of %s. Check the new deadline before you retry."
-                .formatted(generation()))
-        : Text.of(
-            "%s has not started. There is nothing to %s."
-                .formatted(generation(), subcommand(repair)));
+    return switch (repair) {
+      case SyncRepair.Excuse it when after().arrived().contains(it.agent()) ->
+          Text.format("%s has already arrived in %s", Text.agent(it.agent()), generation());
+      case SyncRepair.Excuse it when after().excused().contains(it.agent()) ->
+          Text.format("%s is already excused from %s", Text.agent(it.agent()), generation());
+      case SyncRepair.Extend _ when after().state() == SyncState.READY ->
+          Text.of(
+              "%s has no deadline yet. The timeout starts when the first agent arrives."
+                  .formatted(generation()));
+      case SyncRepair.Extend _ ->
+          Text.of(
+              "another operator has just changed the deadline of %s. Check the new deadline before you retry."
+                  .formatted(generation()));
+      case SyncRepair.Excuse _, SyncRepair.Force _, SyncRepair.Abort _ ->
+          Text.of(
+              "%s has not started. There is nothing to %s."
+                  .formatted(generation(), subcommand(repair)));
+    };
   }
 
   private String deadline(SyncStatus point) {

@@ -82,33 +82,34 @@ record StoryAgent(
     }
     Ending ending =
         name.equals(Programs.AGENT) ? period.endingOfProgram(info) : period.ending(info);
-    if (ending instanceof Ending.Stopped stopped) {
-      return Optional.of(stoppedAt(stopped.at()));
-    }
-    if (ending instanceof Ending.Died died) {
-      String step = died.action().map(" (%s)"::formatted).orElse("");
-      String words = period.current() ? "died" : "did not record its end";
-      String restarted =
-          own.stream().anyMatch(it -> it.from().isAfter(period.from()))
-              ? ", and was started again"
-              : "";
-      return Optional.of(
-          new Fault(
-              lastSign(period),
-              words + step + restarted,
-              ErrorDetail.NONE,
-              Optional.of(words),
-              Optional.empty()));
-    }
-    // An error is worth showing even if the agent has continued, or has left properly.
-    return (ending instanceof Ending.Failed failed ? Optional.of(failed) : period.reportedError())
-        .map(it ->
-            new Fault(
-                it.at(),
-                words(it),
-                it.detail(),
-                Optional.of(it.error().orElse(words(it))),
-                it.printed()));
+    return switch (ending) {
+      case Ending.Stopped stopped -> Optional.of(stoppedAt(stopped.at()));
+      case Ending.Died died -> Optional.of(death(period, died));
+      case Ending.Failed failed -> Optional.of(failure(failed));
+      // An error is worth showing even if the agent has continued, or has left properly.
+      case Ending.Running _, Ending.Finished _, Ending.PassedOn _ ->
+          period.reportedError().map(this::failure);
+    };
+  }
+
+  private Fault death(RegistrationPeriod period, Ending.Died died) {
+    String step = died.action().map(" (%s)"::formatted).orElse("");
+    String words = period.current() ? "died" : "did not record its end";
+    String restarted =
+        own.stream().anyMatch(it -> it.from().isAfter(period.from()))
+            ? ", and was started again"
+            : "";
+    return new Fault(
+        lastSign(period),
+        words + step + restarted,
+        ErrorDetail.NONE,
+        Optional.of(words),
+        Optional.empty());
+  }
+
+  private Fault failure(Ending.Failed it) {
+    return new Fault(
+        it.at(), words(it), it.detail(), Optional.of(it.error().orElse(words(it))), it.printed());
   }
 
   private static Fault stoppedAt(Instant time) {
