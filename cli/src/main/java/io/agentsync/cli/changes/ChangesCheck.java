@@ -1,7 +1,6 @@
 package io.agentsync.cli.changes;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.Reports;
 import io.agentsync.cli.invocation.CommandException;
@@ -106,7 +105,7 @@ public final class ChangesCheck {
   }
 
   private ExitCode compare(AgentSynchronizer synchronizer) {
-    Reports pass = InternalAccess.admin(synchronizer).reports().inOnePass();
+    Reports pass = call.admin().reports().inOnePass();
     StoreReport report = pass.diagnoseAll(health);
     List<Problem> unreadable = new ArrayList<>(report.unreadable());
     unreadable.addAll(report.roster().problems());

@@ -1,7 +1,6 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
@@ -46,7 +45,7 @@ final class CancelCommand extends Subcommand<ExitCode> {
     new TeamAdvice(call).requireJobToCancel();
     try (AgentSynchronizer synchronizer = call.store().open()) {
       call.store().requireJob(synchronizer);
-      CancelReport report = InternalAccess.admin(synchronizer).job().cancel(reason, dryRun);
+      CancelReport report = call.admin().job().cancel(reason, dryRun);
       call.answers().print(new CancelSummary(synchronizer.location(), report), dryRun);
       return call.messages().printProblems(report.problems());
     }

@@ -1,7 +1,6 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
 import io.agentsync.cli.invocation.ExitCode;
@@ -130,7 +129,7 @@ final class CleanupCommand extends Subcommand<ExitCode> {
     try (AgentSynchronizer synchronizer = opened) {
       call.store().requireJob(synchronizer);
       CleanupResult result =
-          InternalAccess.admin(synchronizer)
+          call.admin()
               .cleanup(
                   options, uncollectedOlderThan, olderThan.orElse(UnusedDeclaration.LISTED_AFTER));
       CleanupReport cleanup = result.report();
@@ -142,7 +141,7 @@ final class CleanupCommand extends Subcommand<ExitCode> {
                   cleanup,
                   result.erased(),
                   options,
-                  keptFailures(synchronizer, cleanup),
+                  keptFailures(cleanup),
                   result.declarations(),
                   call.verbose()),
               dryRun);
@@ -157,14 +156,14 @@ final class CleanupCommand extends Subcommand<ExitCode> {
    * Returns the failed sync points, if a person may wonder why no sync point was removed. Finding
    * them takes another pass over the store, which cron and programs are spared.
    */
-  private List<WaitStatus> keptFailures(AgentSynchronizer synchronizer, CleanupReport cleanup) {
+  private List<WaitStatus> keptFailures(CleanupReport cleanup) {
     if (!call.forPeople()
         || (call.quiet() && !dryRun)
         || cleanup.removed().stream().anyMatch(it -> it.kind() == CleanupReport.Kind.SYNC_POINT)) {
       return List.of();
     }
     // The report already lists an uncollected gather as skipped.
-    return InternalAccess.admin(synchronizer).reports().survey().points().stream()
+    return call.admin().reports().survey().points().stream()
         .filter(it -> it.countsAs(SyncState.ERROR) && !it.uncollected())
         .toList();
   }

@@ -1,7 +1,6 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.cli.help.CompletionScript;
 import io.agentsync.cli.help.FishCompletion;
 import io.agentsync.cli.help.ManPage;
@@ -58,7 +57,7 @@ final class CompletionCommand extends Subcommand<ExitCode> {
       return ExitCode.DONE;
     }
     try (AgentSynchronizer synchronizer = call.store().open()) {
-      for (String id : InternalAccess.admin(synchronizer).syncPointIds()) {
+      for (String id : call.admin().syncPointIds()) {
         call.answers().write(id + "\n");
       }
       return ExitCode.DONE;

@@ -1,7 +1,6 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.admin.Reports;
 import io.agentsync.cli.invocation.AbbreviatedId;
 import io.agentsync.cli.invocation.CommandException;
@@ -99,26 +98,21 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
   }
 
   private ExitCode one(AgentSynchronizer synchronizer, GenerationId wanted) {
-    String syncId = AbbreviatedId.expand(call, synchronizer, wanted.syncId());
+    String syncId = AbbreviatedId.expand(call, wanted.syncId());
     try {
       WaitDiagnosis diagnosis =
-          call.store()
-              .ask(
-                  synchronizer,
-                  syncId,
-                  () -> InternalAccess.admin(synchronizer).reports().diagnose(syncId));
+          call.store().ask(synchronizer, syncId, () -> call.admin().reports().diagnose(syncId));
       SyncStatus latest = diagnosis.point().inNewestGeneration().status();
       Optional<Long> round = diagnosis.point().round();
       boolean earlier = wanted.named() && wanted.generation() != diagnosis.status().generation();
       if (earlier) {
         diagnosis = generation(synchronizer, latest, wanted.generation());
       }
-      diagnosis = withEvidence(synchronizer, diagnosis);
+      diagnosis = withEvidence(diagnosis);
       diagnosis = call.forPeople() && !call.verbose() ? Grouping.events(diagnosis) : diagnosis;
       ProgressMark progress =
-          new ProgressReader(InternalAccess.admin(synchronizer).reports(), call.now())
-              .ofDiagnoses(List.of(diagnosis));
-      Optional<String> obstacle = InternalAccess.admin(synchronizer).writeObstacle();
+          new ProgressReader(call.admin().reports(), call.now()).ofDiagnoses(List.of(diagnosis));
+      Optional<String> obstacle = call.admin().writeObstacle();
       DiagnosisReport report =
           new DiagnosisReport(
               synchronizer.location(),
@@ -127,9 +121,9 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
               progress,
               call.verbose(),
               obstacle,
-              InternalAccess.admin(synchronizer).verdictOn(diagnosis, obstacle),
+              call.admin().verdictOn(diagnosis, obstacle),
               call.forPeople() && mayLackMembers(diagnosis)
-                  ? InternalAccess.admin(synchronizer).reports().report().quietTeams()
+                  ? call.admin().reports().report().quietTeams()
                   : List.of());
       call.answers().print(report);
       obstacle.ifPresent(this::printUnwritable);
@@ -169,10 +163,9 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
             .anyMatch(it -> it.liveness().orElse(Liveness.DEAD) == Liveness.DEAD);
   }
 
-  private static WaitDiagnosis generation(
-      AgentSynchronizer synchronizer, SyncStatus latest, long number) {
+  private WaitDiagnosis generation(AgentSynchronizer synchronizer, SyncStatus latest, long number) {
     try {
-      return InternalAccess.admin(synchronizer).reports().diagnose(latest.syncId(), number);
+      return call.admin().reports().diagnose(latest.syncId(), number);
     } catch (UnknownSyncPointException e) {
       throw new GenerationId(latest.syncId(), number)
           .notIn(synchronizer.location(), latest.generation());
@@ -180,7 +173,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
   }
 
   private ExitCode all(AgentSynchronizer synchronizer) {
-    Reports reports = InternalAccess.admin(synchronizer).reports().inOnePass();
+    Reports reports = call.admin().reports().inOnePass();
     boolean brief = call.forPeople() && !call.verbose();
     StoreReport found = reports.diagnoseAll();
     Instant now = call.now();
@@ -260,11 +253,11 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
   }
 
   /** Reads a gather again if evidence about its workers has to be derived. */
-  private static WaitDiagnosis withEvidence(AgentSynchronizer synchronizer, WaitDiagnosis found) {
+  private WaitDiagnosis withEvidence(WaitDiagnosis found) {
     SyncStatus point = found.status();
     return found.point().gather().isEmpty() || point.open() || found.point().missing().isEmpty()
         ? found
-        : InternalAccess.admin(synchronizer)
+        : call.admin()
             .explain(point.syncId(), point.generation())
             .map(WaitDiagnosis::point)
             .map(it ->

@@ -1,7 +1,6 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.admin.StoreAdmin;
 import io.agentsync.cli.coding.setup.ClientCheckup;
 import io.agentsync.cli.invocation.CommandException;
@@ -55,7 +54,7 @@ final class DoctorCommand extends Subcommand<ExitCode> {
       if (sql) {
         call.answers()
             .write(
-                InternalAccess.admin(synchronizer)
+                call.admin()
                     .setupScript()
                     .orElseThrow(() ->
                         new InvalidRequestException(
@@ -64,8 +63,7 @@ final class DoctorCommand extends Subcommand<ExitCode> {
       }
       call.messages().warnOfRelativeStore();
       requireStore(synchronizer);
-      CheckupReport report =
-          new CheckupReport(synchronizer.location(), checks(InternalAccess.admin(synchronizer)));
+      CheckupReport report = new CheckupReport(synchronizer.location(), checks(call.admin()));
       call.answers().print(report, !report.fit());
       boolean well = report.fit() && (!strict || report.warnings() == 0);
       return well ? ExitCode.DONE : ExitCode.FINDINGS;
@@ -97,8 +95,7 @@ final class DoctorCommand extends Subcommand<ExitCode> {
       call.store().requireStore(synchronizer);
     } catch (CommandException | StoreException e) {
       CheckupReport report =
-          new CheckupReport(
-              synchronizer.location(), InternalAccess.admin(synchronizer).checkUpPlace());
+          new CheckupReport(synchronizer.location(), call.admin().checkUpPlace());
       if (!report.fit()) {
         call.answers().print(report);
       }

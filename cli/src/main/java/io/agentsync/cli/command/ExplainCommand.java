@@ -1,7 +1,6 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.Reports;
 import io.agentsync.cli.html.TimelinePage;
@@ -105,17 +104,11 @@ final class ExplainCommand extends Subcommand<ExitCode> {
             CommandException.usage(
                 "explain needs the ID of a sync point, --job or --run; use -o html for a report on all sync points"));
     try (AgentSynchronizer synchronizer = call.store().openForReport()) {
-      String syncId = AbbreviatedId.expand(call, synchronizer, wanted.syncId());
+      String syncId = AbbreviatedId.expand(call, wanted.syncId());
       Story all =
-          call.store()
-              .ask(
-                  synchronizer,
-                  syncId,
-                  () -> InternalAccess.admin(synchronizer).reports().story(syncId));
+          call.store().ask(synchronizer, syncId, () -> call.admin().reports().story(syncId));
       Optional<FanOutStage> stage =
-          call.scope().isJob()
-              ? InternalAccess.admin(synchronizer).stage(syncId)
-              : Optional.empty();
+          call.scope().isJob() ? call.admin().stage(syncId) : Optional.empty();
       StoryReport report =
           new StoryReport(
               synchronizer.location(),
@@ -131,13 +124,12 @@ final class ExplainCommand extends Subcommand<ExitCode> {
 
   private ExitCode job() {
     try (AgentSynchronizer synchronizer = call.store().openForReport()) {
-      if (call.format() == Format.HTML
-          && !InternalAccess.admin(synchronizer).jobs().exists(call.scope())) {
+      if (call.format() == Format.HTML && !call.admin().jobs().exists(call.scope())) {
         // A script whose run has not begun gets an empty page.
         return page();
       }
       call.store().requireKnown(synchronizer);
-      JobStory story = InternalAccess.admin(synchronizer).jobs().read(call.scope());
+      JobStory story = call.admin().jobs().read(call.scope());
       if (call.format() == Format.HTML) {
         call.answers().write(new WaterfallPage(story).text(resource("waterfall.css")));
         return call.messages().printProblems(story.problems());
@@ -146,7 +138,7 @@ final class ExplainCommand extends Subcommand<ExitCode> {
       if (agent.isPresent()) {
         String name = new TypedAgent(story, agent.get()).find(call.forPeople()).name();
         if (new StoryWords(story).names().isFormerWorker(story.scope(), name)) {
-          story = InternalAccess.admin(synchronizer).jobs().read(call.scope(), name);
+          story = call.admin().jobs().read(call.scope(), name);
         }
         only = Optional.of(new TypedAgent(story, name).find(false));
       }
@@ -167,9 +159,8 @@ final class ExplainCommand extends Subcommand<ExitCode> {
     }
     try (AgentSynchronizer synchronizer = call.store().openForReport()) {
       Optional<String> syncId = id.map(GenerationId::syncId);
-      syncId.ifPresent(one ->
-          call.store().ask(synchronizer, one, () -> InternalAccess.admin(synchronizer).story(one)));
-      Reports reports = InternalAccess.admin(synchronizer).reports().inOnePass();
+      syncId.ifPresent(one -> call.store().ask(synchronizer, one, () -> call.admin().story(one)));
+      Reports reports = call.admin().reports().inOnePass();
       WaitHistory timeline = reports.timeline(syncId);
       StoreReport survey =
           syncId.isEmpty() ? reports.report(HealthCheck.usual(call.now())) : reports.survey();
@@ -193,7 +184,7 @@ final class ExplainCommand extends Subcommand<ExitCode> {
                       timeline,
                       open,
                       agents,
-                      StatsCommand.roles(synchronizer, timeline.statistics()),
+                      StatsCommand.roles(call, timeline.statistics()),
                       progress,
                       gathers,
                       Optional.of(survey).filter(any -> syncId.isEmpty()))

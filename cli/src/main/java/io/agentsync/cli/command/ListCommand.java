@@ -1,7 +1,6 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.admin.Reports;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.EmptyReport;
@@ -86,7 +85,7 @@ final class ListCommand extends Subcommand<ExitCode> {
 
   private ExitCode list() {
     try (AgentSynchronizer synchronizer = call.store().openForReport()) {
-      Reports reports = InternalAccess.admin(synchronizer).reports();
+      Reports reports = call.admin().reports();
       boolean unfiltered = states.isEmpty() && agent.isEmpty();
       StoreReport report =
           call.forPeople() && states.isEmpty() ? reports.report() : reports.survey();

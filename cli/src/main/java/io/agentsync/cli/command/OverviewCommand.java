@@ -1,7 +1,6 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.Reports;
 import io.agentsync.cli.help.ToolVersion;
@@ -47,7 +46,7 @@ final class OverviewCommand extends Subcommand<ExitCode> {
   @Override
   public ExitCode call() {
     try (AgentSynchronizer synchronizer = call.store().openForReport()) {
-      Reports reports = InternalAccess.admin(synchronizer).reports().inOnePass();
+      Reports reports = call.admin().reports().inOnePass();
       StoreReport report =
           call.forPeople() ? reports.report(HealthCheck.usual(call.now())) : reports.survey();
       List<Explanation> causes = call.causesIn(report);

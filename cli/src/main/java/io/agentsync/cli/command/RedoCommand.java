@@ -1,7 +1,6 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.admin.JobAdmin;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
@@ -59,7 +58,7 @@ final class RedoCommand extends Subcommand<ExitCode> {
     Names.require("stage ID", stage);
     try (AgentSynchronizer synchronizer = call.store().open()) {
       call.store().requireJob(synchronizer);
-      RedoReport report = redo(InternalAccess.admin(synchronizer).job());
+      RedoReport report = redo(call.admin().job());
       if (report.refusal().isPresent()) {
         throw refusal(report.refusal().get());
       }

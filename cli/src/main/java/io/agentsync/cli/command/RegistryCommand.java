@@ -1,7 +1,6 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.admin.Reports;
 import io.agentsync.cli.invocation.DurationConverter;
 import io.agentsync.cli.invocation.EmptyReport;
@@ -86,7 +85,7 @@ final class RegistryCommand extends Subcommand<ExitCode> {
   @Override
   public ExitCode call() {
     try (AgentSynchronizer synchronizer = call.store().openForReport()) {
-      Reports reports = InternalAccess.admin(synchronizer).reports().inOnePass();
+      Reports reports = call.admin().reports().inOnePass();
       Roster survey = reports.agents();
       boolean inRun = call.scope().run().isPresent() && !call.scope().isJob();
       // Reading all waits is slow, and says nothing new about a running agent of a job.

@@ -1,7 +1,6 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.admin.JobAdmin;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
@@ -58,10 +57,10 @@ final class ReopenCommand extends Subcommand<ExitCode> {
     id.ifPresent(it -> Names.require("gather ID", it));
     try (AgentSynchronizer synchronizer = call.store().open()) {
       call.store().requireJob(synchronizer);
-      ReopenReport report = reopen(InternalAccess.admin(synchronizer).job());
+      ReopenReport report = reopen(call.admin().job());
       call.answers()
           .print(new ReopenSummary(synchronizer.location(), report, call::withStore), dryRun);
-      new TeamAdvice(call).noteIfOnlyTeam(synchronizer, report);
+      new TeamAdvice(call).noteIfOnlyTeam(report);
       return ExitCode.DONE;
     }
   }

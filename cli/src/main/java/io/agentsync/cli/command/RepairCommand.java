@@ -1,7 +1,6 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.admin.Reports;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
@@ -46,14 +45,14 @@ abstract class RepairCommand extends Subcommand<ExitCode> {
     super(call);
   }
 
-  abstract SyncRepair repair(AgentSynchronizer synchronizer);
+  abstract SyncRepair repair();
 
   @Override
   public ExitCode call() {
     try (AgentSynchronizer synchronizer = call.store().open()) {
       call.store().requireJob(synchronizer);
-      Reports reports = InternalAccess.admin(synchronizer).reports();
-      SyncRepair repair = repair(synchronizer);
+      Reports reports = call.admin().reports();
+      SyncRepair repair = repair();
       WaitRepair result =
           call.store()
               .ask(
@@ -91,7 +90,7 @@ abstract class RepairCommand extends Subcommand<ExitCode> {
     }
 
     @Override
-    SyncRepair repair(AgentSynchronizer synchronizer) {
+    SyncRepair repair() {
       return new SyncRepair.Force(reason);
     }
   }
@@ -111,7 +110,7 @@ abstract class RepairCommand extends Subcommand<ExitCode> {
     }
 
     @Override
-    SyncRepair repair(AgentSynchronizer synchronizer) {
+    SyncRepair repair() {
       return new SyncRepair.Abort(reason);
     }
   }
@@ -139,10 +138,10 @@ abstract class RepairCommand extends Subcommand<ExitCode> {
     }
 
     @Override
-    SyncRepair repair(AgentSynchronizer synchronizer) {
+    SyncRepair repair() {
       List<String> workers =
           call.scope().isJob()
-              ? InternalAccess.admin(synchronizer)
+              ? call.admin()
                   .stage(id.syncId())
                   .map(it -> it.labels().matching(agent))
                   .orElse(List.of())
@@ -178,7 +177,7 @@ abstract class RepairCommand extends Subcommand<ExitCode> {
     }
 
     @Override
-    SyncRepair repair(AgentSynchronizer synchronizer) {
+    SyncRepair repair() {
       return new SyncRepair.Extend(by, reason);
     }
   }

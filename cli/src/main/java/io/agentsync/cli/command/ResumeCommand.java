@@ -1,7 +1,6 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.admin.JobAdmin;
 import io.agentsync.admin.JobCommands;
 import io.agentsync.cli.invocation.CommandException;
@@ -141,10 +140,10 @@ final class ResumeCommand extends Subcommand<Integer> {
   }
 
   private int prepare(AgentSynchronizer synchronizer) throws InterruptedException {
-    ReopenSummary summary = summary(synchronizer, resume(InternalAccess.admin(synchronizer).job()));
+    ReopenSummary summary = summary(synchronizer, resume(call.admin().job()));
     if (call.forPeople()) {
       tell(summary.news(call.quiet()));
-      new TeamAdvice(call).noteIfOnlyTeam(synchronizer, summary.report());
+      new TeamAdvice(call).noteIfOnlyTeam(summary.report());
     } else {
       call.answers().print(summary);
     }
@@ -167,13 +166,13 @@ final class ResumeCommand extends Subcommand<Integer> {
                 onChange,
                 CallLine.of(call, spec),
                 onPrepared);
-        JobCommands job = InternalAccess.admin(synchronizer).job().commands()) {
+        JobCommands job = call.admin().job().commands()) {
       try {
         job.resume(runner);
       } catch (CommandFailure | InterruptedException e) {
         // The job has recorded it, and the exit code passes it on.
       } catch (InvalidRequestException e) {
-        throw ReopenCommand.refusal(InternalAccess.admin(synchronizer).job(), e);
+        throw ReopenCommand.refusal(call.admin().job(), e);
       }
       CommandRun.explainShellSyntax(call, spec, command, runner.exitCode());
       return runner.exitCode();

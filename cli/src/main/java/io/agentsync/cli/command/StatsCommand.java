@@ -1,7 +1,6 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.admin.AlarmWording;
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.Reports;
@@ -191,7 +190,7 @@ final class StatsCommand extends Subcommand<Object> {
     boolean needsStore = checks || call.format() == Format.PROMETHEUS;
     try (AgentSynchronizer synchronizer =
         needsStore ? openForCheck() : call.store().openForReport()) {
-      Reports reports = InternalAccess.admin(synchronizer).reports().inOnePass();
+      Reports reports = call.admin().reports().inOnePass();
       if (needsStore) {
         call.store().requireJob(synchronizer);
       }
@@ -339,8 +338,7 @@ final class StatsCommand extends Subcommand<Object> {
     NagiosLine line;
     try (AgentSynchronizer synchronizer = openForCheck()) {
       call.store().requireJob(synchronizer);
-      StoreReport found =
-          InternalAccess.admin(synchronizer).reports().inOnePass().diagnoseAll(health());
+      StoreReport found = call.admin().reports().inOnePass().diagnoseAll(health());
       line =
           NagiosLine.of(
               isMissing(synchronizer, found) ? ofMissingStore(synchronizer, found) : found,
@@ -355,8 +353,8 @@ final class StatsCommand extends Subcommand<Object> {
   }
 
   /** Reads the roles of the agents that the statistics name. */
-  static AgentRoles roles(AgentSynchronizer synchronizer, SyncStatistics statistics) {
-    return new AgentRoles(InternalAccess.admin(synchronizer).roles(AgentRoles.namedIn(statistics)));
+  static AgentRoles roles(Invocation call, SyncStatistics statistics) {
+    return new AgentRoles(call.admin().roles(AgentRoles.namedIn(statistics)));
   }
 
   /** Counts everything in the store, or what has ended within a period. */
@@ -384,7 +382,7 @@ final class StatsCommand extends Subcommand<Object> {
         history,
         agents,
         call.forPeople()
-            ? new AgentRoles(InternalAccess.admin(synchronizer).roles(AgentRoles.namedIn(history)))
+            ? new AgentRoles(call.admin().roles(AgentRoles.namedIn(history)))
             : AgentRoles.NONE,
         call.format() == Format.PROMETHEUS
             ? new ProgressReader(reports, call.now()).ofAgents(agents.agents())
@@ -395,7 +393,7 @@ final class StatsCommand extends Subcommand<Object> {
         checks,
         points,
         call.forPeople() && !(checks && call.quiet())
-            ? jobs(synchronizer, reports, history, from)
+            ? jobs(call, reports, history, from)
             : List.of(),
         // The teams of finished jobs are too many to read.
         reports.crashes(
@@ -408,12 +406,12 @@ final class StatsCommand extends Subcommand<Object> {
   }
 
   private static List<JobSummary> jobs(
-      AgentSynchronizer synchronizer, Reports pass, WaitHistory history, Instant from) {
+      Invocation call, Reports pass, WaitHistory history, Instant from) {
     // A job may have ended in a period in which none of its waits has.
     return from.equals(Instant.MIN)
             && history.byWait().keySet().stream().noneMatch(it -> it.scope().isJob())
         ? List.of()
-        : InternalAccess.admin(synchronizer).jobs(pass).since(from).jobs().stream()
+        : call.admin().jobs(pass).since(from).jobs().stream()
             .filter(it -> it.scope().isJob())
             .toList();
   }

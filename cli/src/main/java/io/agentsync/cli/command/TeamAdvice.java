@@ -1,7 +1,6 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.model.AgentSyncException;
@@ -16,7 +15,6 @@ import io.agentsync.model.text.TeamPhrases;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** What the subcommands for jobs say to someone who has applied them to a team. */
@@ -57,11 +55,8 @@ record TeamAdvice(Invocation call) {
   }
 
   /** Says why nothing has happened to a job that has only a team. */
-  void noteIfOnlyTeam(AgentSynchronizer synchronizer, ReopenReport report) {
-    if (call.forPeople()
-        && !call.quiet()
-        && report.gathers().isEmpty()
-        && !teams(synchronizer).isEmpty()) {
+  void noteIfOnlyTeam(ReopenReport report) {
+    if (call.forPeople() && !call.quiet() && report.gathers().isEmpty() && !teams().isEmpty()) {
       call.messages()
           .printNote(
               "Job %s has a team. %s"
@@ -78,23 +73,19 @@ record TeamAdvice(Invocation call) {
     }
   }
 
-  private List<Team> teams(AgentSynchronizer synchronizer) {
+  private List<Team> teams() {
     Scope scope = call.scope();
-    return InternalAccess.admin(synchronizer)
-        .reports()
-        .waitingAgents(Set.of(scope))
-        .teams()
-        .stream()
+    return call.admin().reports().waitingAgents(Set.of(scope)).teams().stream()
         .filter(it -> scope.run().isEmpty() || it.scope().equals(scope))
         .toList();
   }
 
-  private List<String> runningMembers(AgentSynchronizer synchronizer) {
-    List<Team> teams = teams(synchronizer).stream().filter(Team::running).toList();
+  private List<String> runningMembers() {
+    List<Team> teams = teams().stream().filter(Team::running).toList();
     if (teams.isEmpty()) {
       return List.of();
     }
-    return InternalAccess.admin(synchronizer).reports().agents().agents().stream()
+    return call.admin().reports().agents().agents().stream()
         .filter(it -> Team.ofMember(it.name(), teams).isPresent())
         .map(AgentEntry::info)
         .filter(it -> it.liveness() == Liveness.ALIVE && it.process().isPresent())
@@ -102,9 +93,9 @@ record TeamAdvice(Invocation call) {
         .toList();
   }
 
-  private <T> List<T> read(Function<AgentSynchronizer, List<T>> query) {
+  private <T> List<T> read(Supplier<List<T>> query) {
     try (AgentSynchronizer synchronizer = call.store().open()) {
-      return query.apply(synchronizer);
+      return query.get();
     } catch (CommandException | AgentSyncException e) {
       // The missing job matters more than this advice.
       return List.of();

@@ -1,7 +1,5 @@
 package io.agentsync.cli.invocation;
 
-import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.text.Scope;
@@ -14,12 +12,12 @@ public final class AbbreviatedId {
   private AbbreviatedId() {}
 
   /** Returns the full ID, or the text unchanged if it abbreviates no ID. */
-  public static String expand(Invocation call, AgentSynchronizer synchronizer, String typed) {
+  public static String expand(Invocation call, String typed) {
     if (!typed.contains(TextWidth.GAP)) {
       return typed;
     }
     Set<String> ids =
-        InternalAccess.admin(synchronizer).survey().syncPoints().stream()
+        call.admin().survey().syncPoints().stream()
             .map(SyncStatus::syncId)
             .collect(Collectors.toSet());
     List<String> fitting = ids.stream().filter(id -> TextWidth.shortens(typed, id)).toList();

@@ -4,6 +4,7 @@ import io.agentsync.InternalAccess;
 import io.agentsync.StoreLocation;
 import io.agentsync.admin.DefaultStore;
 import io.agentsync.admin.RunName;
+import io.agentsync.admin.StoreAdmin;
 import io.agentsync.cli.live.UserEnvironment;
 import io.agentsync.cli.render.agent.SyncReport;
 import io.agentsync.cli.text.ScopeOption;
@@ -58,6 +59,11 @@ public final class Invocation {
 
   public StoreAccess store() {
     return store;
+  }
+
+  /** Returns the reports and repairs of the {@link #store} that the subcommand has open. */
+  public StoreAdmin admin() {
+    return InternalAccess.admin(store.opened().orElseThrow());
   }
 
   public AnswerWriter answers() {

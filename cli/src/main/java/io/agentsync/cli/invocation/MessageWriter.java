@@ -1,7 +1,5 @@
 package io.agentsync.cli.invocation;
 
-import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.StoreLocation;
 import io.agentsync.internal.machine.PathSyntax;
 import io.agentsync.model.Problem;
@@ -76,16 +74,12 @@ public final class MessageWriter {
    * Waits at a sync point, and meanwhile prints each new urgent cause, unless {@code -q} is given.
    * A warning about an arrival is always printed, because the wait may succeed in spite of it.
    */
-  public <T> T tellingCauses(AgentSynchronizer synchronizer, String syncId, Supplier<T> waiting) {
-    return tellingCauses(synchronizer, syncId, any -> {}, waiting);
+  public <T> T tellingCauses(String syncId, Supplier<T> waiting) {
+    return tellingCauses(syncId, any -> {}, waiting);
   }
 
   /** Does the same, and passes the wait on if it is given up. */
-  public <T> T tellingCauses(
-      AgentSynchronizer synchronizer,
-      String syncId,
-      Consumer<Desertion> givenUp,
-      Supplier<T> waiting) {
+  public <T> T tellingCauses(String syncId, Consumer<Desertion> givenUp, Supplier<T> waiting) {
     Consumer<Explanation> print =
         found -> {
           List<Text> summary = found.summary();
@@ -96,9 +90,7 @@ public final class MessageWriter {
                     summary.get(1)));
           }
         };
-    return InternalAccess.admin(synchronizer)
-        .localAgents()
-        .tellingCauses(syncId, print, givenUp, waiting);
+    return call.admin().localAgents().tellingCauses(syncId, print, givenUp, waiting);
   }
 
   /** Returns whether to print progress. */

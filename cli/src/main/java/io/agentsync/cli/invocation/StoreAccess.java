@@ -4,6 +4,7 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.InternalAccess;
 import io.agentsync.StoreLocation;
 import io.agentsync.SynchronizerBuilder;
+import io.agentsync.admin.StoreAdmin;
 import io.agentsync.internal.location.GitRepository;
 import io.agentsync.journal.Location;
 import io.agentsync.model.StoreException;
@@ -276,13 +277,14 @@ public final class StoreAccess {
   private AgentSynchronizer openIn(Scope scope, SynchronizerBuilder builder) {
     scope.run().ifPresent(scope.isJob() ? builder::job : builder::run);
     AgentSynchronizer synchronizer = builder.build();
-    InternalAccess.admin(synchronizer).localAgents().readResultsOnDemand();
-    InternalAccess.admin(synchronizer).reportInParallel();
-    InternalAccess.admin(synchronizer).localAgents().actAsTool();
+    StoreAdmin admin = InternalAccess.admin(synchronizer);
+    admin.localAgents().readResultsOnDemand();
+    admin.reportInParallel();
+    admin.localAgents().actAsTool();
     // In a pipe, the next program may be using the terminal, as less does.
     if (console.errIsTerminal() && console.outIsTerminal() && !options.quiet) {
       call.answers().columns().ifPresent(console.progress()::fitInto);
-      InternalAccess.admin(synchronizer).onProgress(console.progress());
+      admin.onProgress(console.progress());
     }
     return synchronizer;
   }

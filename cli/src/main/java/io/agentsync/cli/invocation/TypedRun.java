@@ -1,7 +1,6 @@
 package io.agentsync.cli.invocation;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.model.text.NearNames;
 import io.agentsync.model.text.Phrases;
@@ -24,7 +23,7 @@ record TypedRun(Invocation call, AgentSynchronizer synchronizer, Scope typed) {
   }
 
   private List<Scope> matching() {
-    return InternalAccess.admin(synchronizer).jobs().matching(typed);
+    return call.admin().jobs().matching(typed);
   }
 
   /** Says which job or run a report is about instead. */
@@ -52,7 +51,7 @@ record TypedRun(Invocation call, AgentSynchronizer synchronizer, Scope typed) {
           : "%s, but there is a %s; did you mean%s?"
               .formatted(start, meant.noun(), ScopeOption.of(meant));
     }
-    List<String> near = InternalAccess.admin(synchronizer).jobs().similarTo(typed);
+    List<String> near = call.admin().jobs().similarTo(typed);
     if (!near.isEmpty()) {
       return start + NearNames.question(near);
     }

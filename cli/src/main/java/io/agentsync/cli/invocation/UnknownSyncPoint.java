@@ -1,7 +1,6 @@
 package io.agentsync.cli.invocation;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.SyncStatus;
@@ -26,15 +25,15 @@ record UnknownSyncPoint(Invocation call, AgentSynchronizer synchronizer, String 
   private static final int SHORTEST_PART = 3;
 
   String line() {
-    List<WaitStatus> elsewhere = InternalAccess.admin(synchronizer).reports().findInAllRuns(syncId);
+    List<WaitStatus> elsewhere = call.admin().reports().findInAllRuns(syncId);
     if (!elsewhere.isEmpty()) {
       return "no sync point named \"%s\" %s%s"
           .formatted(syncId, here(), elsewhere(elsewhere.stream().map(WaitStatus::scope).toList()));
     }
-    if (call.scope().isJob() && !InternalAccess.admin(synchronizer).jobs().exists(call.scope())) {
+    if (call.scope().isJob() && !call.admin().jobs().exists(call.scope())) {
       return new TypedRun(call, synchronizer, call.scope()).unknown();
     }
-    StoreSurvey survey = InternalAccess.admin(synchronizer).survey();
+    StoreSurvey survey = call.admin().survey();
     call.messages().printProblems(survey.problems());
     List<String> near = near(survey.syncPoints().stream().map(SyncStatus::syncId));
     if (near.isEmpty()) {
@@ -66,7 +65,7 @@ record UnknownSyncPoint(Invocation call, AgentSynchronizer synchronizer, String 
 
   /** Includes the IDs that only the history has. Reading that is slow, so it comes last. */
   private Stream<String> cleanedUp() {
-    return InternalAccess.admin(synchronizer).reports().statistics().byWait().keySet().stream()
+    return call.admin().reports().statistics().byWait().keySet().stream()
         .filter(it -> it.scope().equals(call.scope()))
         .map(ScopedName::id);
   }

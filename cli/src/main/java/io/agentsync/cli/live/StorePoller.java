@@ -4,6 +4,7 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.InternalAccess;
 import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.Reports;
+import io.agentsync.admin.StoreAdmin;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.model.AgentSyncException;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class StorePoller {
 
   private final AgentSynchronizer synchronizer;
+  private final StoreAdmin admin;
   private final Function<Scope, AgentSynchronizer> openIn;
   private final TimeSource time;
   private final Optional<CauseNotifier> notifier;
@@ -52,6 +54,7 @@ public final class StorePoller {
       TimeSource time,
       Optional<CauseNotifier> notifier) {
     this.synchronizer = synchronizer;
+    this.admin = InternalAccess.admin(synchronizer);
     this.openIn = openIn;
     this.time = time;
     this.notifier = notifier;
@@ -67,12 +70,12 @@ public final class StorePoller {
 
   private PollResult read(Optional<ScopedName> focus) {
     try {
-      Reports reports = InternalAccess.admin(synchronizer).reports().inOnePass();
+      Reports reports = admin.reports().inOnePass();
       HealthCheck check = HealthCheck.usual(time.now().wall());
       StoreSnapshot found = snapshot(reports, check);
       StoreReport report = found.report();
       // Checked after reading: a store that vanishes meanwhile would seem empty.
-      boolean exists = InternalAccess.admin(synchronizer).locationExists();
+      boolean exists = admin.locationExists();
       if (existed && !exists) {
         return failed("the store no longer exists. It may have been moved or unmounted.");
       }
@@ -143,7 +146,7 @@ public final class StorePoller {
       return all;
     }
     AgentPlaces places = AgentPlaces.in(report.points());
-    Scope scope = InternalAccess.admin(synchronizer).scope();
+    Scope scope = admin.scope();
     return places.select(all, Scope.NONE).stream()
         .filter(it ->
             scope.run().isEmpty() || it.worksIn().run().isEmpty() || places.belongsTo(it, scope))
@@ -155,7 +158,7 @@ public final class StorePoller {
   }
 
   private Optional<WaitDiagnosis> diagnose(ScopedName point) {
-    if (point.scope().equals(InternalAccess.admin(synchronizer).scope())) {
+    if (point.scope().equals(admin.scope())) {
       return diagnose(synchronizer, point.id());
     }
     try (AgentSynchronizer ofRun = openIn.apply(point.scope())) {

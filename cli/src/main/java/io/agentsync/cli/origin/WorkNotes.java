@@ -1,7 +1,6 @@
 package io.agentsync.cli.origin;
 
-import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
+import io.agentsync.admin.StoreAdmin;
 import io.agentsync.cli.digest.Sha256;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.internal.delivery.Courier;
@@ -79,11 +78,9 @@ public final class WorkNotes {
    *
    * @return whether it was recorded
    */
-  public static boolean record(
-      AgentSynchronizer synchronizer, String stage, String agent, CommandWork work) {
+  public static boolean record(StoreAdmin admin, String stage, String agent, CommandWork work) {
     try {
-      Courier courier =
-          InternalAccess.admin(synchronizer).localAgents().courier(stage, agent, any -> {});
+      Courier courier = admin.localAgents().courier(stage, agent, any -> {});
       courier.stop();
       courier.recordOrigin(Origin.of(work));
       return true;

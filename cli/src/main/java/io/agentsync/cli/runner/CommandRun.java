@@ -1,7 +1,6 @@
 package io.agentsync.cli.runner;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.admin.LocalAgents;
 import io.agentsync.cli.invocation.CommandException;
@@ -120,7 +119,7 @@ public final class CommandRun {
     try (var _ = SignalHandlers.forwardingTo(started, this::signaled);
         syncs) {
       SynchronizedAgentRegistry registry = synchronizer.registry();
-      LocalAgents local = InternalAccess.admin(synchronizer).localAgents();
+      LocalAgents local = call.admin().localAgents();
       local.actAsExec();
       worker =
           settings

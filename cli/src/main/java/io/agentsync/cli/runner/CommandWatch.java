@@ -1,7 +1,6 @@
 package io.agentsync.cli.runner;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.runner.CommandFile.Verdict;
 import io.agentsync.internal.machine.Machine;
@@ -94,7 +93,7 @@ public final class CommandWatch {
       return false;
     }
     return content.namesStore(synchronizer.location())
-        || LeftoverSyncs.identities(synchronizer).stream().anyMatch(content::namesStore);
+        || LeftoverSyncs.identities(call.admin()).stream().anyMatch(content::namesStore);
   }
 
   /** What has outlived a command, such as a terminal multiplexer, may call sync at any time. */
@@ -160,7 +159,7 @@ public final class CommandWatch {
   private boolean isHeldByAncestor() {
     Optional<Long> holder;
     try {
-      holder = InternalAccess.admin(synchronizer).localAgents().localHolderPid(agent);
+      holder = call.admin().localAgents().localHolderPid(agent);
     } catch (AgentSyncException e) {
       // Without the store, nothing shows that the agent has outlived its command.
       return false;

@@ -1,7 +1,6 @@
 package io.agentsync.cli.runner;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -82,7 +81,7 @@ public final class ExecJob {
    * @throws CommandException if the job is canceled
    */
   void prepare(ProcessBuilder command) {
-    Optional<Cancellation> canceled = InternalAccess.admin(synchronizer).job().cancellation();
+    Optional<Cancellation> canceled = call.admin().job().cancellation();
     if (canceled.isPresent()) {
       throw new CommandException(
           codeOf(Stop.CANCELED),
@@ -100,8 +99,7 @@ public final class ExecJob {
   Optional<Stop> await(Process process, Optional<String> gatherId) throws InterruptedException {
     var _ = process.onExit().thenRun(news::release);
     Optional<Stop> stop;
-    try (StopWatcher watcher =
-        InternalAccess.admin(synchronizer).job().watch(gatherId, any -> news.release())) {
+    try (StopWatcher watcher = call.admin().job().watch(gatherId, any -> news.release())) {
       while (!news.tryAcquire(REMEMBER_SECONDS, TimeUnit.SECONDS)) {
         remember(process);
       }
@@ -120,8 +118,7 @@ public final class ExecJob {
     if (running && !call.quiet()) {
       String reason =
           switch (stop.get()) {
-            case CANCELED ->
-                "job %s was canceled".formatted(InternalAccess.admin(synchronizer).job().id());
+            case CANCELED -> "job %s was canceled".formatted(call.admin().job().id());
             case GATHER_ENDED -> "the gather \"%s\" has ended".formatted(gatherId.orElseThrow());
           };
       call.messages().printTrouble(List.of("stopping %s, because %s".formatted(agent, reason)));

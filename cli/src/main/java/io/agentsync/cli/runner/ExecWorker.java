@@ -2,7 +2,6 @@ package io.agentsync.cli.runner;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathers;
-import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -69,11 +68,11 @@ final class ExecWorker {
     this.result = result;
     this.stderr = stderr;
     this.courier =
-        InternalAccess.admin(synchronizer)
+        call.admin()
             .localAgents()
             .courier(id, agent, call.messages()::printError)
             .inNotes(label, call.messages()::printError);
-    this.starter = InternalAccess.admin(synchronizer).localAgents().courier(id, agent, note -> {});
+    this.starter = call.admin().localAgents().courier(id, agent, note -> {});
     starter.running(settings.command(), settings.stopWhenEnded());
   }
 
@@ -90,9 +89,7 @@ final class ExecWorker {
     try {
       result.beforeCommand(command);
       Process process =
-          InternalAccess.admin(synchronizer)
-              .localAgents()
-              .supervise(starter, role, capabilities, command, this::started);
+          call.admin().localAgents().supervise(starter, role, capabilities, command, this::started);
       result.commandStarted(process);
       signals =
           Optional.of(
@@ -190,7 +187,7 @@ final class ExecWorker {
     }
     watch
         .flatMap(it -> it.end().work())
-        .ifPresent(it -> WorkNotes.record(synchronizer, id, agent, it));
+        .ifPresent(it -> WorkNotes.record(call.admin(), id, agent, it));
     signals.ifPresent(SignalHandlers::close);
     return ExitCode.DONE;
   }

@@ -2,8 +2,6 @@ package io.agentsync.cli.runner;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -41,11 +39,11 @@ final class LeftoverCommands {
   private final Invocation call;
   private final List<String> keys;
 
-  LeftoverCommands(Invocation call, AgentSynchronizer synchronizer, String agent) {
+  LeftoverCommands(Invocation call, String agent) {
     this.call = call;
     String member = List.of(call.scope().arguments(), agent).toString();
     this.keys =
-        InternalAccess.admin(synchronizer).localAgents().storeIdentities().stream()
+        call.admin().localAgents().storeIdentities().stream()
             .map(it -> digest(it + member))
             .sorted()
             .limit(MOST_KEYS)

@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.InternalAccess;
+import io.agentsync.admin.StoreAdmin;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.ToolDirectory;
 import io.agentsync.cli.runner.CommandFile.End;
@@ -119,7 +120,8 @@ final class LeftoverSyncs implements AutoCloseable {
   void started(Process command, AgentSynchronizer synchronizer) {
     mayBeNeeded = true;
     String process = ProcessTable.identity(command.pid()).orElse("");
-    List<String> identities = identities(synchronizer).stream().map(this::stored).toList();
+    List<String> identities =
+        identities(InternalAccess.admin(synchronizer)).stream().map(this::stored).toList();
     append(CommandFile.afterStart(process, stored(synchronizer.location()), identities));
   }
 
@@ -127,9 +129,9 @@ final class LeftoverSyncs implements AutoCloseable {
     return isPublic ? CommandFile.digest(name) : name;
   }
 
-  static Set<String> identities(AgentSynchronizer synchronizer) {
+  static Set<String> identities(StoreAdmin admin) {
     try {
-      return InternalAccess.admin(synchronizer).localAgents().storeIdentities();
+      return admin.localAgents().storeIdentities();
     } catch (AgentSyncException e) {
       // The store is still recognized by its exact location.
       return Set.of();

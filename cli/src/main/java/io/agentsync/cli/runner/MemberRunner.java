@@ -1,7 +1,5 @@
 package io.agentsync.cli.runner;
 
-import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -60,21 +58,17 @@ public final class MemberRunner implements AutoCloseable {
    *
    * @throws CommandException if no command could be run
    */
-  public MemberRunner(Invocation call, AgentSynchronizer synchronizer, String agent)
-      throws InterruptedException {
+  public MemberRunner(Invocation call, String agent) throws InterruptedException {
     this.agent = agent;
-    this.leftovers = new LeftoverCommands(call, synchronizer, agent);
+    this.leftovers = new LeftoverCommands(call, agent);
     this.directory = leftovers.takeOver();
-    this.runner = new BatchRunner(call, InternalAccess.admin(synchronizer), LIMITS, directory);
+    this.runner = new BatchRunner(call, call.admin(), LIMITS, directory);
     this.departure = new GuestDeparture(call, agent, runner.signals());
     Thread member = Thread.currentThread();
     this.watcher =
         call.scope()
             .job()
-            .map(any ->
-                InternalAccess.admin(synchronizer)
-                    .job()
-                    .watch(Optional.empty(), stop -> member.interrupt()));
+            .map(any -> call.admin().job().watch(Optional.empty(), stop -> member.interrupt()));
   }
 
   /** Makes the first SIGTERM a request to leave. */

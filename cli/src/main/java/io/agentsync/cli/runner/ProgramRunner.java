@@ -1,7 +1,6 @@
 package io.agentsync.cli.runner;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.live.SignalHandlers;
@@ -104,7 +103,7 @@ public final class ProgramRunner implements ProgramCommand, AutoCloseable {
       Process process = builder.start();
       started.complete(process);
       stderr.commandStarted(process, detail -> false);
-      InternalAccess.admin(synchronizer).localAgents().sample(agent, process);
+      call.admin().localAgents().sample(agent, process);
       witness.onSignal(this::signaled);
       Optional<Stop> stop = job.await(process, Optional.empty());
       witness.signalSoFar().ifPresent(signal::note);

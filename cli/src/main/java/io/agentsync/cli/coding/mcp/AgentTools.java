@@ -3,6 +3,7 @@ package io.agentsync.cli.coding.mcp;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.InternalAccess;
 import io.agentsync.admin.Reports;
+import io.agentsync.admin.StoreAdmin;
 import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.render.diagnose.DiagnosesReport;
@@ -55,6 +56,7 @@ final class AgentTools {
   private static final TextStyle STYLE = new TextStyle(false, true, OptionalInt.empty());
 
   private final AgentSynchronizer synchronizer;
+  private final StoreAdmin admin;
   private final TimeSource time;
   private final ClientAgents agents;
   private final UnaryOperator<Text> commands;
@@ -75,13 +77,14 @@ final class AgentTools {
       UnaryOperator<Text> commands,
       Duration progressInterval) {
     this.synchronizer = synchronizer;
+    this.admin = InternalAccess.admin(synchronizer);
     this.time = time;
     this.agents = agents;
     this.commands = commands;
-    NewsWait waits = new NewsWait(synchronizer, time, progressInterval);
+    NewsWait waits = new NewsWait(admin, time, progressInterval);
     this.meet = new MeetTool(synchronizer, agents, time, waits, commands);
     this.gather = new GatherTool(synchronizer, agents, time, waits, commands);
-    this.propose = new ProposeTool(synchronizer, agents, commands);
+    this.propose = new ProposeTool(synchronizer, admin, agents, commands);
   }
 
   /**
@@ -94,7 +97,7 @@ final class AgentTools {
     ToolArguments arguments = call.arguments();
     try {
       if (arguments.nonBlank("job").isPresent() && !BEGIN_A_JOB.contains(tool)) {
-        InternalAccess.admin(synchronizer).job().requireKnown();
+        admin.job().requireKnown();
       }
       return switch (tool) {
         case "meet" -> meet.call(call, caller);
@@ -105,8 +108,8 @@ final class AgentTools {
                     arguments.has("sync_point") ? diagnose(arguments) : diagnoseAll(), arguments));
         case "extend" -> extend(arguments);
         case "propose" -> propose.call(call);
-        case "check_in" -> new CheckInTool(synchronizer, agents).call(call);
-        case "deliver" -> new DeliverTool(synchronizer, agents, commands).call(call);
+        case "check_in" -> new CheckInTool(synchronizer, admin, agents).call(call);
+        case "deliver" -> new DeliverTool(synchronizer, admin, agents, commands).call(call);
         case "gather" -> gather.call(call, caller);
         default ->
             throw McpException.invalidParameters(call.request(), "Unknown tool \"" + tool + "\"");
@@ -151,9 +154,9 @@ final class AgentTools {
   private String jobsThatHave(ToolArguments arguments) {
     try {
       List<String> jobs =
-          InternalAccess.admin(synchronizer).reports().findInAllRuns(arguments.syncPoint()).stream()
+          admin.reports().findInAllRuns(arguments.syncPoint()).stream()
               .map(WaitStatus::scope)
-              .filter(it -> !it.equals(InternalAccess.admin(synchronizer).scope()))
+              .filter(it -> !it.equals(admin.scope()))
               .flatMap(it -> it.job().stream())
               .toList();
       return jobs.isEmpty()
@@ -183,7 +186,7 @@ final class AgentTools {
   /** Codex's shared server keeps running a conversation's turn after its window is closed. */
   private String howToEnd(String conversation, String agent) {
     String state =
-        InternalAccess.admin(synchronizer).reports().survey().points().stream()
+        admin.reports().survey().points().stream()
             .filter(point -> point.status().open() && point.waiting().contains(agent))
             .map(WaitStatus::status)
             .findFirst()
@@ -203,7 +206,7 @@ final class AgentTools {
 
   private String status() {
     Instant now = now();
-    Reports reports = InternalAccess.admin(synchronizer).reports().inOnePass();
+    Reports reports = admin.reports().inOnePass();
     StoreReport points = reports.report();
     List<Explanation> causes = CheckIns.optional(points.all().causes());
     List<WaitStatus> shown =
@@ -246,11 +249,8 @@ final class AgentTools {
 
   private String diagnose(ToolArguments arguments) {
     WaitDiagnosis diagnosis =
-        CheckIns.optional(
-            InternalAccess.admin(synchronizer)
-                .reports()
-                .diagnose(arguments.syncPoint(), arguments.generation()));
-    Optional<String> obstacle = InternalAccess.admin(synchronizer).writeObstacle();
+        CheckIns.optional(admin.reports().diagnose(arguments.syncPoint(), arguments.generation()));
+    Optional<String> obstacle = admin.writeObstacle();
     return text(
         "",
         diagnosis.problems(),
@@ -261,12 +261,12 @@ final class AgentTools {
             progress().ofDiagnoses(List.of(diagnosis)),
             false,
             obstacle,
-            InternalAccess.admin(synchronizer).verdictOn(diagnosis, obstacle),
+            admin.verdictOn(diagnosis, obstacle),
             List.of()));
   }
 
   private String diagnoseAll() {
-    StoreReport found = InternalAccess.admin(synchronizer).reports().diagnoseForCodingAgents();
+    StoreReport found = admin.reports().diagnoseForCodingAgents();
     return text(
         "No sync point is open, and none has failed.",
         found.unreadable(),
@@ -289,8 +289,7 @@ final class AgentTools {
             .orElseThrow(
                 () -> new InvalidRequestException("The argument `by_seconds` is required."));
     SyncRepair repair = new SyncRepair.Extend(by, Optional.of(arguments.text("reason")));
-    WaitRepair result =
-        InternalAccess.admin(synchronizer).reports().repair(syncId, arguments.generation(), repair);
+    WaitRepair result = admin.reports().repair(syncId, arguments.generation(), repair);
     RepairSummary summary =
         new RepairSummary(synchronizer.location(), repair, false, result, now());
     return new ToolAnswer(
@@ -310,7 +309,7 @@ final class AgentTools {
   }
 
   private ProgressReader progress() {
-    return new ProgressReader(InternalAccess.admin(synchronizer).reports(), now());
+    return new ProgressReader(admin.reports(), now());
   }
 
   private Instant now() {

@@ -1,7 +1,7 @@
 package io.agentsync.cli.coding.mcp;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
+import io.agentsync.admin.StoreAdmin;
 import io.agentsync.cli.live.ReceiptReader;
 import io.agentsync.cli.render.JobAdvice;
 import io.agentsync.cli.render.agent.JobReceipt;
@@ -14,7 +14,7 @@ import java.util.Optional;
  * may skip that call, and is then unknown until its first other call. A worker can also name its
  * gather, which records its start (G-6).
  */
-record CheckInTool(AgentSynchronizer synchronizer, ClientAgents agents) {
+record CheckInTool(AgentSynchronizer synchronizer, StoreAdmin admin, ClientAgents agents) {
 
   private static final String NOT_NEEDED = " Do not start working. Tell your user.";
 
@@ -34,7 +34,7 @@ record CheckInTool(AgentSynchronizer synchronizer, ClientAgents agents) {
             .formatted(
                 arguments.notes(),
                 agent,
-                InternalAccess.admin(synchronizer).scope().job().map(" in job "::concat).orElse(""),
+                admin.scope().job().map(" in job "::concat).orElse(""),
                 gatherId
                     .map(id -> start(id, agent))
                     .orElse(
@@ -45,7 +45,7 @@ record CheckInTool(AgentSynchronizer synchronizer, ClientAgents agents) {
   private String start(String gatherId, String worker) {
     StringBuilder notes = new StringBuilder();
     Delivery start =
-        InternalAccess.admin(synchronizer)
+        admin
             .localAgents()
             .courier(gatherId, worker, note -> notes.append(' ').append(note))
             .start();

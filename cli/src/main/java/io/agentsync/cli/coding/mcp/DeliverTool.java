@@ -1,7 +1,7 @@
 package io.agentsync.cli.coding.mcp;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
+import io.agentsync.admin.StoreAdmin;
 import io.agentsync.cli.live.ReceiptReader;
 import io.agentsync.cli.render.agent.JobReceipt;
 import io.agentsync.internal.delivery.Courier;
@@ -16,7 +16,10 @@ import java.util.function.UnaryOperator;
 
 /** The {@code deliver} tool, which hands in a worker's result or failure and waits for no one. */
 record DeliverTool(
-    AgentSynchronizer synchronizer, ClientAgents agents, UnaryOperator<Text> commands) {
+    AgentSynchronizer synchronizer,
+    StoreAdmin admin,
+    ClientAgents agents,
+    UnaryOperator<Text> commands) {
 
   /** With the first and the last attempt, this stays below the minute that clients allow a call. */
   private static final Duration RETRY_TIME = Duration.ofSeconds(30);
@@ -34,7 +37,7 @@ record DeliverTool(
     }
     StringBuilder notes = new StringBuilder(arguments.notes());
     Courier courier =
-        InternalAccess.admin(synchronizer)
+        admin
             .localAgents()
             .explicitCourier(id, worker, note -> notes.append(note).append('\n'))
             .within(RETRY_TIME);

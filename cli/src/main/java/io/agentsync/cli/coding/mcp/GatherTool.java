@@ -3,6 +3,7 @@ package io.agentsync.cli.coding.mcp;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathering;
 import io.agentsync.InternalAccess;
+import io.agentsync.admin.StoreAdmin;
 import io.agentsync.cli.coding.mcp.answer.GatherAnswer;
 import io.agentsync.cli.coding.mcp.answer.OpenGather;
 import io.agentsync.cli.coding.mcp.answer.ResultPage;
@@ -48,6 +49,7 @@ final class GatherTool {
   private static final int JOIN_CHECKS = 100;
 
   private final AgentSynchronizer synchronizer;
+  private final StoreAdmin admin;
   private final Optional<String> job;
   private final ClientAgents agents;
   private final TimeSource time;
@@ -86,7 +88,8 @@ final class GatherTool {
       NewsWait waits,
       UnaryOperator<Text> commands) {
     this.synchronizer = synchronizer;
-    this.job = InternalAccess.admin(synchronizer).scope().job();
+    this.admin = InternalAccess.admin(synchronizer);
+    this.job = admin.scope().job();
     this.agents = agents;
     this.time = time;
     this.waits = waits;
@@ -185,7 +188,7 @@ final class GatherTool {
         && status(lead.gatherId())
             .filter(it -> !it.point().open() && it.point().generation() == attempt)
             .isPresent()
-        && InternalAccess.admin(synchronizer).job().cancellation().isEmpty();
+        && admin.job().cancellation().isEmpty();
   }
 
   /** Waits, and then explains the gather if the lead is still waiting. */
@@ -268,7 +271,7 @@ final class GatherTool {
   private Gathered<Object> read(String id, long attempt) {
     Optional<Gathered<Object>> outcome =
         job.isPresent()
-            ? InternalAccess.admin(synchronizer).job().outcome(id, attempt)
+            ? admin.job().outcome(id, attempt)
             : synchronizer.gathers().result(id, Object.class);
     return outcome.orElseThrow(() ->
         new InvalidRequestException(
@@ -321,14 +324,12 @@ final class GatherTool {
   }
 
   private ToolAnswer answer(GatherAnswer answer, String ofCall) {
-    String notes =
-        ofCall + AgentTools.storeNote(InternalAccess.admin(synchronizer).writeObstacle());
+    String notes = ofCall + AgentTools.storeNote(admin.writeObstacle());
     return new ToolAnswer(notes + answer.text(), Optional.of(answer.json(notes)), false);
   }
 
   private OpenGather explained(GatherStatus status) {
-    WaitDiagnosis found =
-        InternalAccess.admin(synchronizer).reports().diagnose(status.point().syncId());
+    WaitDiagnosis found = admin.reports().diagnose(status.point().syncId());
     return new OpenGather(status, CheckIns.optional(found.explanations()));
   }
 

@@ -2,6 +2,7 @@ package io.agentsync.cli.coding.mcp;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.InternalAccess;
+import io.agentsync.admin.StoreAdmin;
 import io.agentsync.cli.coding.mcp.MeetTask.State;
 import io.agentsync.cli.coding.mcp.answer.MeetAnswer;
 import io.agentsync.cli.render.agent.ReplayedArrival;
@@ -53,6 +54,7 @@ final class MeetTool {
   private static final int MOST_ENDED_TASKS = 100;
 
   private final AgentSynchronizer synchronizer;
+  private final StoreAdmin admin;
   private final ClientAgents agents;
   private final TimeSource time;
   private final NewsWait waits;
@@ -77,6 +79,7 @@ final class MeetTool {
       UnaryOperator<Text> commands) {
     this.commands = commands;
     this.synchronizer = synchronizer;
+    this.admin = InternalAccess.admin(synchronizer);
     this.agents = agents;
     this.time = time;
     this.waits = waits;
@@ -101,13 +104,7 @@ final class MeetTool {
       String notes = arguments.notes() + timeout.map(it -> noteOnTimeout(point, it)).orElse("");
       long limit = asked.map(Duration::toSeconds).orElse(0L);
       MeetTask task =
-          new MeetTask(
-              syncId,
-              point.generation(),
-              agent,
-              now(),
-              limit,
-              InternalAccess.admin(synchronizer).scope().job());
+          new MeetTask(syncId, point.generation(), agent, now(), limit, admin.scope().job());
       if (call.request().knowsTasks()
           && point.open()
           && maxWait.toSeconds() > 0
@@ -142,8 +139,7 @@ final class MeetTool {
   }
 
   private DroppedOutcomes.Outcome outcomeOf(String syncId, long generation) {
-    return new DroppedOutcomes.Outcome(
-        InternalAccess.admin(synchronizer).scope().job(), syncId, generation);
+    return new DroppedOutcomes.Outcome(admin.scope().job(), syncId, generation);
   }
 
   /**
@@ -158,7 +154,7 @@ final class MeetTool {
     }
     SyncRepair extend =
         new SyncRepair.Extend(lacking, Optional.of("to match the timeout requested by " + agent));
-    return InternalAccess.admin(synchronizer).repair(syncId, point.generation(), extend).after();
+    return admin.repair(syncId, point.generation(), extend).after();
   }
 
   /** Returns by how much the deadline of an open generation falls short of a timeout. */
@@ -261,7 +257,7 @@ final class MeetTool {
       news.remove(arrival);
     } else {
       news(agent, answer.point()).markReported(answer.explanations());
-      notes += AgentTools.storeNote(InternalAccess.admin(synchronizer).writeObstacle());
+      notes += AgentTools.storeNote(admin.writeObstacle());
     }
     return new ToolAnswer(notes + answer.text(), Optional.of(answer.json(notes)), false);
   }
@@ -303,7 +299,7 @@ final class MeetTool {
   }
 
   private WaitDiagnosis diagnose(SyncStatus point) {
-    return CheckIns.optional(InternalAccess.admin(synchronizer).reports().diagnose(point.syncId()));
+    return CheckIns.optional(admin.reports().diagnose(point.syncId()));
   }
 
   private static boolean isStillOpen(SyncStatus arrived, WaitDiagnosis diagnosis) {
@@ -323,7 +319,7 @@ final class MeetTool {
           diagnosis.explanations(),
           diagnosis.missed().filter(before -> before.late().contains(agent)),
           now(),
-          InternalAccess.admin(synchronizer).scope(),
+          admin.scope(),
           commands);
     }
     // The generation ended just after the wait did.
@@ -338,17 +334,14 @@ final class MeetTool {
         timedOut ? explainTimeout(point) : List.of(),
         Optional.empty(),
         now(),
-        InternalAccess.admin(synchronizer).scope(),
+        admin.scope(),
         commands);
   }
 
   private List<Explanation> explainTimeout(SyncStatus point) {
     try {
       return CheckIns.optional(
-          InternalAccess.admin(synchronizer)
-              .reports()
-              .diagnose(point.syncId(), point.generation())
-              .explanations());
+          admin.reports().diagnose(point.syncId(), point.generation()).explanations());
     } catch (StoreException | UnknownSyncPointException e) {
       // The agent still needs its outcome, which lacks only the hint about the timeout.
       return List.of();

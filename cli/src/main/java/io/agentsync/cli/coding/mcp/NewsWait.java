@@ -1,7 +1,6 @@
 package io.agentsync.cli.coding.mcp;
 
-import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
+import io.agentsync.admin.StoreAdmin;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Explanation;
 import java.time.Duration;
@@ -18,7 +17,7 @@ import java.util.function.Supplier;
  *
  * @param progressInterval the time between progress messages, and between checks for news
  */
-record NewsWait(AgentSynchronizer synchronizer, TimeSource time, Duration progressInterval) {
+record NewsWait(StoreAdmin admin, TimeSource time, Duration progressInterval) {
 
   static final Duration SHORTEST_WAIT = Duration.ofMillis(1);
 
@@ -41,7 +40,7 @@ record NewsWait(AgentSynchronizer synchronizer, TimeSource time, Duration progre
   /** Returns the outcome; empty after the maximum wait, and if there is news or an interrupt. */
   <T> Optional<T> await(
       Awaited<T> awaited, MeetNews news, Duration maxWait, ToolCall.Progress progress) {
-    return InternalAccess.admin(synchronizer)
+    return admin
         .localAgents()
         .waitingAs(awaited.agent(), () -> awaitNews(awaited, news, maxWait, progress));
   }
@@ -58,7 +57,7 @@ record NewsWait(AgentSynchronizer synchronizer, TimeSource time, Duration progre
           }
         };
     try {
-      return InternalAccess.admin(synchronizer)
+      return admin
           .localAgents()
           .tellingCauses(awaited.syncId(), wake, () -> poll(awaited, news, maxWait, progress));
     } finally {

@@ -1,7 +1,7 @@
 package io.agentsync.cli.coding.mcp;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
+import io.agentsync.admin.StoreAdmin;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.model.Proposal;
 import io.agentsync.model.SyncRepair;
@@ -23,7 +23,10 @@ import java.util.function.UnaryOperator;
  * @param commands adds the store to the commands in a text
  */
 record ProposeTool(
-    AgentSynchronizer synchronizer, ClientAgents agents, UnaryOperator<Text> commands) {
+    AgentSynchronizer synchronizer,
+    StoreAdmin admin,
+    ClientAgents agents,
+    UnaryOperator<Text> commands) {
 
   private static final String FIELD = "choice";
   private static final String WAIT = "Keep waiting";
@@ -32,7 +35,7 @@ record ProposeTool(
     ToolArguments arguments = call.arguments();
     String agent = arguments.name("agent");
     String without = arguments.name("without");
-    WaitStatus wait = InternalAccess.admin(synchronizer).reports().status(arguments.syncPoint());
+    WaitStatus wait = admin.reports().status(arguments.syncPoint());
     SyncStatus point = wait.status();
     Proposal proposal =
         new Proposal(
@@ -80,17 +83,12 @@ record ProposeTool(
       SyncRepair excuse =
           new SyncRepair.Excuse(
               without, Optional.of("proposed by %s: %s".formatted(agent, proposal.reason())));
-      boolean excused =
-          InternalAccess.admin(synchronizer)
-              .repair(proposal.syncId(), proposal.generation(), excuse)
-              .effective();
+      boolean excused = admin.repair(proposal.syncId(), proposal.generation(), excuse).effective();
       return (excused ? "Your user has excused %s from %s." : "%s is no longer missing from %s.")
               .formatted(without, place)
           + " Call %s again to find out whether to go on.".formatted(waitingTool(proposal));
     }
-    Text accept =
-        Text.syncDiag(
-            InternalAccess.admin(synchronizer).scope(), "excuse", generation(proposal), without);
+    Text accept = Text.syncDiag(admin.scope(), "excuse", generation(proposal), without);
     return "Your proposal was recorded. Tell your user about it, then call %s again. %s keeps waiting for %s unless your user accepts the proposal%s. Do not run the command yourself; give it to your user: %s"
         .formatted(waitingTool(proposal), place, without, loss, commands.apply(accept).toString());
   }
@@ -137,7 +135,7 @@ record ProposeTool(
       return "";
     }
     SyncRepair excuse = new SyncRepair.Excuse(without, Optional.empty());
-    return InternalAccess.admin(synchronizer)
+    return admin
         .reports()
         .previewRepair(wait.status().syncId(), 0, excuse)
         .lacking(Set.of(without))

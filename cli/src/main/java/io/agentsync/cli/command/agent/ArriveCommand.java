@@ -1,7 +1,6 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.GenerationId;
@@ -73,9 +72,7 @@ public final class ArriveCommand extends Subcommand<ExitCode> {
     try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
       Supplier<SyncStatus> arrive = () -> synchronizer.arrive(id, agent, arrival.others, options);
       SyncStatus status =
-          call.store()
-              .arrive(
-                  synchronizer, id, () -> call.messages().tellingCauses(synchronizer, id, arrive));
+          call.store().arrive(synchronizer, id, () -> call.messages().tellingCauses(id, arrive));
       if (status.open()) {
         return printOpen(
             synchronizer,
@@ -99,11 +96,11 @@ public final class ArriveCommand extends Subcommand<ExitCode> {
 
   private ExitCode printOpen(
       AgentSynchronizer synchronizer, SyncReport arrived, Supplier<Duration> rest) {
-    call.answers().print(TimelyRead.withRound(call, synchronizer, arrived), false);
+    call.answers().print(TimelyRead.withRound(call, arrived), false);
     if (call.forPeople() && !call.quiet()) {
       List<CharSequence> lines = new ArrayList<>();
       new TimelyRead(synchronizer, rest)
-          .of(() -> InternalAccess.admin(synchronizer).reports().diagnose(id))
+          .of(() -> call.admin().reports().diagnose(id))
           .flatMap(it -> it.explanations().stream().filter(Explanation::urgent).findFirst())
           .map(Explanation::toCause)
           .map(cause -> cause.summary().get(0))
@@ -129,7 +126,7 @@ public final class ArriveCommand extends Subcommand<ExitCode> {
             .orElseThrow(() -> WaitCommand.interrupted(ended));
     SyncReport outcome =
         SyncReport.of(synchronizer.location(), call.scope(), Optional.of(agent), result);
-    ExitCode code = call.printOutcome(TimelyRead.withRound(call, synchronizer, outcome));
+    ExitCode code = call.printOutcome(TimelyRead.withRound(call, outcome));
     if (call.resumedSince().isEmpty()) {
       ReplayedArrival.warning(call.scope(), agent, options, result)
           .ifPresent(warning -> call.messages().printTrouble(List.of(warning)));

@@ -1,7 +1,6 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.Phases;
 import io.agentsync.SynchronizedAgent;
 import io.agentsync.cli.invocation.CommandException;
@@ -153,7 +152,7 @@ final class CommandMember extends SynchronizedAgent implements MemberListener {
   /** Registering under a named member's name would wait for that member, or hide its crash. */
   private void checkGuest() {
     try {
-      InternalAccess.admin(synchronizer).localAgents().checkGuest(getName(), settings.phases());
+      call.admin().localAgents().checkGuest(getName(), settings.phases());
     } catch (StoreException e) {
       // The registration outlasts an outage, and the application repeats this check.
     }
@@ -217,7 +216,7 @@ final class CommandMember extends SynchronizedAgent implements MemberListener {
 
   private void requireNotCanceled() {
     if (call.scope().isJob()) {
-      InternalAccess.admin(synchronizer)
+      call.admin()
           .job()
           .cancellation()
           .ifPresent(it -> {
@@ -243,7 +242,7 @@ final class CommandMember extends SynchronizedAgent implements MemberListener {
 
   @Override
   protected Map<String, Object> run() throws CommandFailure, InterruptedException {
-    try (MemberRunner runner = new MemberRunner(call, synchronizer, getName())) {
+    try (MemberRunner runner = new MemberRunner(call, getName())) {
       try {
         departure = runner.departure();
         Phases phases = join(runner);
@@ -368,7 +367,6 @@ final class CommandMember extends SynchronizedAgent implements MemberListener {
     try {
       if (!call.messages()
           .tellingCauses(
-              synchronizer,
               turn.phase(),
               it -> whenStopped = GivenUpLines.of(getName(), it),
               () -> advance(phases, output))) {

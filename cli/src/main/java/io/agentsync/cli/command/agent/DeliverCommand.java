@@ -1,7 +1,6 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -157,12 +156,10 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
 
   private Delivery handIn(String worker, Optional<Object> result, Supplier<Text> redelivery) {
     try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
-      InternalAccess.admin(synchronizer).localAgents().recordArrivalsOf(worker);
+      call.admin().localAgents().recordArrivalsOf(worker);
       Delivery delivery =
           deliver(
-              InternalAccess.admin(synchronizer)
-                  .localAgents()
-                  .explicitCourier(id, worker, call.messages()::printError),
+              call.admin().localAgents().explicitCourier(id, worker, call.messages()::printError),
               result,
               redelivery);
       Optional<JobReceipt> job = new ReceiptReader(synchronizer).receipt(delivery);

@@ -1,7 +1,6 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.text.ResultText;
 import io.agentsync.model.text.Phrases;
@@ -34,8 +33,7 @@ record EmptyResults(Invocation call, AgentSynchronizer synchronizer, String stag
    * is then run for its effect, like {@code cp}.
    */
   boolean neverPrints(int fewest) {
-    Collection<Optional<StoredPayload>> results =
-        InternalAccess.admin(synchronizer).job().results(stage).values();
+    Collection<Optional<StoredPayload>> results = call.admin().job().results(stage).values();
     return results.size() >= fewest
         && results.stream().flatMap(Optional::stream).allMatch(EmptyResults::isNothing);
   }

@@ -1,7 +1,6 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
 import io.agentsync.cli.invocation.ExitCode;
@@ -213,7 +212,7 @@ public final class ExecCommand extends Subcommand<Integer> {
         ExecStderr stderr = new ExecStderr(call, result::endOfOutput);
         AgentSynchronizer synchronizer = call.store().openOrCreate()) {
       if (origins.isPresent()
-          && !InternalAccess.admin(synchronizer)
+          && !call.admin()
               .job()
               .prepareForWorker(
                   gatherId.orElseThrow(), agent, role, settings.command(), origins.get())) {

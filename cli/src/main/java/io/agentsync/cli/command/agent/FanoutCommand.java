@@ -196,7 +196,7 @@ public final class FanoutCommand extends Subcommand<Integer> {
       if (dryRun) {
         // The file is for the results, which a preview must not replace.
         call.bypassOutfile();
-        new FanoutPreview(call, settings, inputs, origins).print(synchronizer);
+        new FanoutPreview(call, settings, inputs, origins).print();
         return ExitCode.DONE.code();
       }
       return new FanoutRun(call, synchronizer, settings, inputs, output, origins).run();

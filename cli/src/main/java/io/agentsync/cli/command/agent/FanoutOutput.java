@@ -1,6 +1,5 @@
 package io.agentsync.cli.command.agent;
 
-import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -70,11 +69,10 @@ final class FanoutOutput {
   }
 
   /** Saves and prints the results of a batch that has ended. */
-  void print(AgentSynchronizer synchronizer, FanoutReport report, boolean newWork) {
+  void print(FanoutReport report, boolean newWork) {
     Optional<List<String>> files =
-        destination.map(it ->
-            SavedResults.noting(
-                call, synchronizer, report.gather(), it.path(), () -> it.save(report)));
+        destination.map(
+            it -> SavedResults.noting(call, report.gather(), it.path(), () -> it.save(report)));
     // A closed pipe does not change the exit code.
     write(() -> printResults(report, files, newWork));
   }

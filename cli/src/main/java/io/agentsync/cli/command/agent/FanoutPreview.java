@@ -1,7 +1,5 @@
 package io.agentsync.cli.command.agent;
 
-import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.admin.BatchPreview;
 import io.agentsync.admin.JobAdmin;
 import io.agentsync.cli.invocation.Invocation;
@@ -15,8 +13,8 @@ import java.util.stream.Collectors;
 record FanoutPreview(
     Invocation call, FanoutRun.Settings settings, List<FanoutInput> inputs, StageOrigins origins) {
 
-  void print(AgentSynchronizer synchronizer) {
-    JobAdmin job = InternalAccess.admin(synchronizer).job();
+  void print() {
+    JobAdmin job = call.admin().job();
     job.cancellation()
         .ifPresent(canceled -> {
           throw FanoutRun.refusal(canceled);

@@ -1,7 +1,6 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.admin.JobCommands;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
@@ -137,9 +136,8 @@ final class FanoutRun implements CommandBatch {
     Gathered<Object> gathered = null;
     Optional<String> signal;
     List<QuietCommand> quiet;
-    try (JobCommands job = InternalAccess.admin(synchronizer).job().commands();
-        BatchRunner runner =
-            new BatchRunner(call, InternalAccess.admin(synchronizer), settings.timeout())) {
+    try (JobCommands job = call.admin().job().commands();
+        BatchRunner runner = new BatchRunner(call, call.admin(), settings.timeout())) {
       try {
         gathered = await(job, runner);
       } catch (InterruptedException e) {
@@ -173,8 +171,7 @@ final class FanoutRun implements CommandBatch {
     try {
       return job.run(this, (worker, at) -> work(runner, worker, at));
     } catch (InvalidRequestException e) {
-      Cancellation canceled =
-          InternalAccess.admin(synchronizer).job().cancellation().orElseThrow(() -> e);
+      Cancellation canceled = call.admin().job().cancellation().orElseThrow(() -> e);
       throw refusal(canceled);
     }
   }
@@ -315,7 +312,7 @@ final class FanoutRun implements CommandBatch {
     StageOrigins.Watch watch = unfinished.remove(worker);
     if (watch != null && takesNotes) {
       // Each attempt to reach a failing store would hold up the batch.
-      takesNotes = WorkNotes.record(synchronizer, id, worker, watch.end().work().orElseThrow());
+      takesNotes = WorkNotes.record(call.admin(), id, worker, watch.end().work().orElseThrow());
     }
   }
 
@@ -356,7 +353,7 @@ final class FanoutRun implements CommandBatch {
 
   private ExitCode print(FanoutReport report) {
     boolean success = report.gather().success();
-    output.print(synchronizer, report, stored < inputs.size());
+    output.print(report, stored < inputs.size());
     report.gather().warnings().forEach(this::warn);
     EmptyResults empty = new EmptyResults(call, synchronizer, id);
     blank.removeIf(at -> !report.gather().status().succeeded().contains(named.get(at).worker()));

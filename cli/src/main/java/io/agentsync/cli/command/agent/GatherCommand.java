@@ -152,14 +152,12 @@ public final class GatherCommand extends Subcommand<ExitCode> {
     directory.ifPresent(ResultsDirectory::create);
     try (AgentSynchronizer synchronizer = call.store().openOrCreate();
         var _ = new ExitDelay()) {
-      InternalAccess.admin(synchronizer).localAgents().recordArrivalsOf(lead);
+      call.admin().localAgents().recordArrivalsOf(lead);
       Gathering<Object> gathering =
           prepare(synchronizer, synchronizer.gathers().gather(id, lead, Object.class));
       Supplier<Optional<Gathered<Object>>> waiting =
-          () ->
-              call.messages().tellingCauses(synchronizer, id, () -> await(synchronizer, gathering));
-      Gathered<Object> gathered =
-          InternalAccess.admin(synchronizer).localAgents().waitingAs(lead, waiting).orElse(null);
+          () -> call.messages().tellingCauses(id, () -> await(synchronizer, gathering));
+      Gathered<Object> gathered = call.admin().localAgents().waitingAs(lead, waiting).orElse(null);
       if (gathered == null) {
         // Printed here, because the process may be gone as soon as the ExitDelay is closed.
         call.messages().printError(interruption());
@@ -174,7 +172,7 @@ public final class GatherCommand extends Subcommand<ExitCode> {
               call.time().now().wall());
       Supplier<ExitCode> printing = () -> GatherOutput.print(call, report, directory);
       return directory
-          .map(it -> SavedResults.noting(call, synchronizer, report, it.path(), printing))
+          .map(it -> SavedResults.noting(call, report, it.path(), printing))
           .orElseGet(printing);
     }
   }

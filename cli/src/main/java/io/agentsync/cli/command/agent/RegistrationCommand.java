@@ -1,7 +1,6 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
@@ -84,14 +83,14 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
     return new CommandException(
         ExitCode.UNKNOWN,
         "agent \"%s\" is not registered in %s%s%s"
-            .formatted(agent, place, synchronizer.location(), hint(synchronizer)));
+            .formatted(agent, place, synchronizer.location(), hint()));
   }
 
-  private String hint(AgentSynchronizer synchronizer) {
-    RegistrySurvey survey = InternalAccess.admin(synchronizer).agents();
+  private String hint() {
+    RegistrySurvey survey = call.admin().agents();
     call.messages().printProblems(survey.problems());
     List<String> jobs =
-        InternalAccess.admin(synchronizer).reports().agents().agents().stream()
+        call.admin().reports().agents().agents().stream()
             .filter(it -> it.name().id().equals(agent))
             .flatMap(it -> it.name().scope().job().stream())
             .toList();
@@ -268,16 +267,16 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
 
     @Override
     Optional<String> change(AgentSynchronizer synchronizer) {
-      running = call.quiet() ? Optional.empty() : runningProcess(synchronizer);
+      running = call.quiet() ? Optional.empty() : runningProcess();
       return synchronizer.registry().deregisterAgent(agent)
           ? Optional.of("Deregistered " + agent)
           : Optional.empty();
     }
 
-    private Optional<String> runningProcess(AgentSynchronizer synchronizer) {
+    private Optional<String> runningProcess() {
       Names.require("agent ID", agent);
       try {
-        return InternalAccess.admin(synchronizer).localAgents().otherRunningProcess(agent);
+        return call.admin().localAgents().otherRunningProcess(agent);
       } catch (StoreUnreachableException e) {
         throw e;
       } catch (StoreException e) {

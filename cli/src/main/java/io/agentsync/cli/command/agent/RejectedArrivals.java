@@ -1,7 +1,6 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.Console;
 import io.agentsync.cli.invocation.GlobalOptions;
@@ -55,9 +54,7 @@ public final class RejectedArrivals {
     try {
       String name = call.agent(agent);
       try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
-        InternalAccess.admin(synchronizer)
-            .localAgents()
-            .recordRejectedArrival(syncId, name, reason);
+        call.admin().localAgents().recordRejectedArrival(syncId, name, reason);
       }
     } catch (CommandException | AgentSyncException e) {
       // The user is about to see the first mistake, and will find this one after fixing it.

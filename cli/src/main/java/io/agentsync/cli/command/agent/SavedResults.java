@@ -1,6 +1,5 @@
 package io.agentsync.cli.command.agent;
 
-import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.origin.WorkNotes;
 import io.agentsync.cli.render.agent.GatherReport;
@@ -34,12 +33,7 @@ final class SavedResults {
   }
 
   /** Saves the results of a stage, and records that in its job if any have changed. */
-  static <T> T noting(
-      Invocation call,
-      AgentSynchronizer synchronizer,
-      GatherReport report,
-      Path directory,
-      Supplier<T> saving) {
+  static <T> T noting(Invocation call, GatherReport report, Path directory, Supplier<T> saving) {
     if (!call.scope().isJob()) {
       return saving.get();
     }
@@ -50,7 +44,7 @@ final class SavedResults {
     } finally {
       if (!indexes(directory).equals(before)) {
         WorkNotes.record(
-            synchronizer,
+            call.admin(),
             report.outcome().syncId(),
             AGENT,
             new WorkNotes(call).ofSaving(directory, began));

@@ -1,7 +1,6 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.admin.JobAdmin.StepAgents;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
@@ -65,7 +64,7 @@ final class StepAttempt {
   Optional<Gathered<Object>> await(Duration timeout) throws InterruptedException {
     try (var _ = new ExitDelay()) {
       CompletableFuture<Gathered<Object>> outcome =
-          InternalAccess.admin(synchronizer).job().leadStep(id, agents, timeout);
+          call.admin().job().leadStep(id, agents, timeout);
       for (long pause = FIRST_POLL_MILLIS; ; pause = Math.min(2 * pause, POLL_MILLIS)) {
         if (!outcome.isDone() && run.isEmpty() && needsWorker()) {
           work();

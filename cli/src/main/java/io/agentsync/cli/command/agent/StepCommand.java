@@ -1,7 +1,6 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.admin.JobAdmin.StepAgents;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
@@ -131,7 +130,7 @@ public final class StepCommand extends Subcommand<Integer> {
       StepAgents agents;
       try (var _ = WaitingNotice.start(call, synchronizer, id)) {
         agents =
-            InternalAccess.admin(synchronizer)
+            call.admin()
                 .job()
                 .prepareForLeadStep(
                     id, input.texts(), input.formerTexts(), limit, call.resumedSince(), origins);
@@ -169,8 +168,7 @@ public final class StepCommand extends Subcommand<Integer> {
         GatherOutput.explain(
             call,
             report.naming(
-                InternalAccess.admin(synchronizer).names(id),
-                InternalAccess.admin(synchronizer).explain(id, report.outcome().generation())));
+                call.admin().names(id), call.admin().explain(id, report.outcome().generation())));
         attempt.run().ifPresent(it -> it.explainShellSyntax(spec, command));
         return ExitCode.FINDINGS.code();
       }

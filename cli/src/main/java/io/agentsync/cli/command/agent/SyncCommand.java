@@ -1,7 +1,6 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
 import io.agentsync.cli.invocation.ExitCode;
@@ -84,24 +83,19 @@ public final class SyncCommand extends Subcommand<ExitCode> {
 
   private ExitCode arrive(AgentSynchronizer synchronizer, String agent, SyncOptions options) {
     try (var _ = new ExitDelay()) {
-      InternalAccess.admin(synchronizer).localAgents().recordArrivalsOf(agent);
+      call.admin().localAgents().recordArrivalsOf(agent);
       Supplier<SyncResult> meet =
           () ->
-              InternalAccess.admin(synchronizer)
-                  .localAgents()
-                  .waitingAs(agent, () -> meet(synchronizer, agent, options));
+              call.admin().localAgents().waitingAs(agent, () -> meet(synchronizer, agent, options));
       AtomicReference<Desertion> givenUp = new AtomicReference<>();
       SyncResult result =
           call.store()
               .arrive(
-                  synchronizer,
-                  id,
-                  () -> call.messages().tellingCauses(synchronizer, id, givenUp::set, meet));
+                  synchronizer, id, () -> call.messages().tellingCauses(id, givenUp::set, meet));
       ExitCode code =
           call.printOutcome(
               TimelyRead.withRound(
                   call,
-                  synchronizer,
                   SyncReport.of(
                       synchronizer.location(),
                       call.scope(),
@@ -115,8 +109,7 @@ public final class SyncCommand extends Subcommand<ExitCode> {
 
   private SyncResult meet(AgentSynchronizer synchronizer, String agent, SyncOptions options) {
     try (var _ = WaitingNotice.start(call, synchronizer, id);
-        MissedWarning warning =
-            MissedWarning.start(call, InternalAccess.admin(synchronizer), id, agent)) {
+        MissedWarning warning = MissedWarning.start(call, call.admin(), id, agent)) {
       SyncResult result =
           arrival.others.isEmpty()
               ? synchronizer.meetAsDeclared(id, agent, options)

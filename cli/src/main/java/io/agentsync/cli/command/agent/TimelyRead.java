@@ -55,9 +55,9 @@ final class TimelyRead {
   }
 
   /** Does the same for the heading of an arrival, which may have used up its timeout. */
-  static SyncReport withRound(Invocation call, AgentSynchronizer synchronizer, SyncReport report) {
+  static SyncReport withRound(Invocation call, SyncReport report) {
     return call.forPeople() && !call.quiet()
-        ? withRound(InternalAccess.admin(synchronizer), FOR_A_HEADING, report)
+        ? withRound(call.admin(), FOR_A_HEADING, report)
         : report;
   }
 

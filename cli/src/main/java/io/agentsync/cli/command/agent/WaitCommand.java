@@ -106,7 +106,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
               .ask(synchronizer, id.syncId(), () -> awaitFirstArrival(synchronizer, reads, rest));
       gather = reads.of(() -> synchronizer.gathers().status(id.syncId())).flatMap(found -> found);
       if (gather.isPresent() && call.scope().isJob()) {
-        names = reads.of(() -> InternalAccess.admin(synchronizer).names(id.syncId())).orElse(names);
+        names = reads.of(() -> call.admin().names(id.syncId())).orElse(names);
       }
       if (resultsDir.isPresent() && gather.isEmpty()) {
         throw CommandException.usage(
@@ -168,8 +168,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
   /** Reports an open generation. If there is no time for a diagnosis, it is as it was at first. */
   private ExitCode reportOpen(
       AgentSynchronizer synchronizer, TimelyRead reads, SyncStatus first, Duration waited) {
-    Optional<WaitDiagnosis> found =
-        reads.of(() -> InternalAccess.admin(synchronizer).reports().diagnose(id.syncId()));
+    Optional<WaitDiagnosis> found = reads.of(() -> call.admin().reports().diagnose(id.syncId()));
     SyncDiagnosis diagnosis =
         found
             .map(it -> it.toSyncDiagnosis(Optional.empty()))
@@ -204,7 +203,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
     Instant now = call.time().now().wall();
     Optional<Gathered<Object>> ended =
         report.scope().isJob()
-            ? InternalAccess.admin(synchronizer).job().outcome(id.syncId(), report.generation())
+            ? call.admin().job().outcome(id.syncId(), report.generation())
             : synchronizer.gathers().result(id.syncId(), Object.class);
     GatherStatus status =
         ended
@@ -220,7 +219,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
             : new GatherReport(report, status, List.of(), now);
     Optional<WaitDiagnosis> explained = open.filter(any -> ended.isEmpty());
     if (explained.isEmpty() && !status.failures().isEmpty()) {
-      explained = InternalAccess.admin(synchronizer).explain(id.syncId(), report.generation());
+      explained = call.admin().explain(id.syncId(), report.generation());
     }
     return GatherOutput.print(call, outcome.naming(names, explained), directory);
   }
@@ -262,7 +261,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
       return synchronizer.getSyncStatus(id.syncId());
     } catch (UnknownSyncPointException e) {
       // Only the diagnosis knows sync points that were cleaned up.
-      return InternalAccess.admin(synchronizer).reports().diagnose(id.syncId()).status();
+      return call.admin().reports().diagnose(id.syncId()).status();
     }
   }
 
@@ -287,12 +286,9 @@ public final class WaitCommand extends Subcommand<ExitCode> {
     Supplier<Optional<SyncResult>> waiting =
         () ->
             call.messages()
-                .tellingCauses(
-                    synchronizer, id.syncId(), () -> await(synchronizer, meant, follows, time));
+                .tellingCauses(id.syncId(), () -> await(synchronizer, meant, follows, time));
     String agent = call.variable(Invocation.AGENT_VARIABLE).orElse(null);
-    return agent == null
-        ? waiting.get()
-        : InternalAccess.admin(synchronizer).localAgents().waitingAs(agent, waiting);
+    return agent == null ? waiting.get() : call.admin().localAgents().waitingAs(agent, waiting);
   }
 
   /** Another process of the same agent may still arrive, so this is not an error. */

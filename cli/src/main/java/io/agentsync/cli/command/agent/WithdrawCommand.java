@@ -1,7 +1,6 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.GenerationId;
@@ -60,8 +59,7 @@ public final class WithdrawCommand extends Subcommand<ExitCode> {
                   synchronizer,
                   id.syncId(),
                   () -> {
-                    if (InternalAccess.admin(synchronizer).reports().status(id.syncId()).kind()
-                        == WaitKind.GATHER) {
+                    if (call.admin().reports().status(id.syncId()).kind() == WaitKind.GATHER) {
                       throw CommandException.usage(
                           "\"%s\" is a gather, which has no arrivals, and a delivery cannot be withdrawn. To end the gather, use `abort`."
                               .formatted(id.syncId()));
