@@ -258,7 +258,7 @@ final class Driver {
     List<Contender> contenders = contenders(List.of(AGENT_SYNC_AT_NEW_POINTS));
     Path directory = newDirectory();
     // The last is the earlier revision, if there is one. The present one reads what it has written.
-    Contender last = contenders.get(contenders.size() - 1);
+    Contender last = contenders.getLast();
     last.runBriefly(directory, 1, points / AgentSyncPeer.NEW_POINTS);
     String listed = "seconds for `sync-diag list` of %,d sync points".formatted(points);
     print(

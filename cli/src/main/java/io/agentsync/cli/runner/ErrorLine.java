@@ -167,9 +167,9 @@ final class ErrorLine {
     return found
         .certainWithin(RECENT_LINES - 1)
         .or(() ->
-            last(RECENT_LINES, found.lines).stream()
+            last(RECENT_LINES, found.lines).reversed().stream()
                 .filter(TROUBLE.asPredicate())
-                .reduce((earlier, later) -> later));
+                .findFirst());
   }
 
   private static boolean choseToFail(int exitCode) {

@@ -94,7 +94,7 @@ final class PostgresNames {
     List<Dated> all = new ArrayList<>();
     boolean more = true;
     while (more) {
-      JournalName last = all.isEmpty() ? null : all.get(all.size() - 1).listing().name();
+      JournalName last = all.isEmpty() ? null : all.getLast().listing().name();
       int rows = tables.shared.database.download.rows(ROW_BYTES);
       List<Dated> page =
           last == null

@@ -134,8 +134,7 @@ final class PostgresRemovals {
     List<Archived> all = new ArrayList<>();
     List<Archived> page;
     do {
-      Object[] after =
-          all.isEmpty() ? new Object[] {"", "", ""} : columns(all.get(all.size() - 1).name);
+      Object[] after = all.isEmpty() ? new Object[] {"", "", ""} : columns(all.getLast().name);
       page = tables.query(PAGE, PostgresRemovals::archived, after);
       all.addAll(page);
     } while (page.size() >= JOURNALS_PER_REQUEST);

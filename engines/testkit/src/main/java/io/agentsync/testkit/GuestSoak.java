@@ -202,7 +202,7 @@ final class GuestSoak implements AutoCloseable {
   private void addGuests(String host) throws IOException {
     for (int i = random.nextInt(mostGuestsAtOnce); i >= 0; i--) {
       boolean reuses = !freeNames.isEmpty() && random.nextInt(4) == 0;
-      start(host, reuses ? freeNames.remove(freeNames.size() - 1) : "g" + ++names);
+      start(host, reuses ? freeNames.removeLast() : "g" + ++names);
     }
   }
 

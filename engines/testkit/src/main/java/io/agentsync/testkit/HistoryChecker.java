@@ -57,7 +57,7 @@ public final class HistoryChecker {
       if (generation.number() != last + 1) {
         violations.add("generation %d follows %d".formatted(generation.number(), last));
       }
-      if (generation.open() && generation != all.get(all.size() - 1)) {
+      if (generation.open() && generation != all.getLast()) {
         violations.add(
             "generation %d never ended, but later generations exist"
                 .formatted(generation.number()));

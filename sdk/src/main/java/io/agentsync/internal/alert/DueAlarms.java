@@ -45,9 +45,7 @@ record DueAlarms(Alarm named, List<Alarm> delayed) {
       }
     }
     over.removeAll(delayed);
-    return over.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new DueAlarms(over.get(over.size() - 1), delayed));
+    return over.isEmpty() ? Optional.empty() : Optional.of(new DueAlarms(over.getLast(), delayed));
   }
 
   /** Returns whether the last alarm that has named a key has the same subject. */

@@ -45,7 +45,7 @@ public record Memory(
             bySubject.computeIfAbsent(it.alarm().subject(), any -> new ArrayList<>()).add(it));
     List<OpenAlarm> alarms = new ArrayList<>();
     for (List<Entry> covered : bySubject.values()) {
-      Alarm latest = covered.get(covered.size() - 1).alarm();
+      Alarm latest = covered.getLast().alarm();
       alarms.add(new OpenAlarm(latest, covered.stream().map(Entry::key).toList(), List.of(), 0));
     }
     return new Memory(checked, entries, failures, reasons, alarms);

@@ -197,7 +197,7 @@ final class OpenAlarms {
       alarms.remove(open.alarm.subject());
       return;
     }
-    open.alarm = delayed.get(delayed.size() - 1);
+    open.alarm = delayed.getLast();
     open.earlier = delayed.size() - 1L;
     open.keys.clear();
     awaited.stream()

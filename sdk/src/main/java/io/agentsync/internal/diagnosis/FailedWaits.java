@@ -292,7 +292,7 @@ public final class FailedWaits {
 
   private static Explanation afterDeaths(String syncId, Scope scope, Barrier ready) {
     RootCause root = JournalCauses.ofDeaths(syncId, ready);
-    Instant at = ready.departures().get(ready.departures().size() - 1).withdrawal().at().wall();
+    Instant at = ready.departures().getLast().withdrawal().at().wall();
     CauseText text =
         new CauseText(root, Severity.ERROR, scope, at, CauseText.Occasion.ENDED_BARRIER);
     Explanation own = cause(text, root.agents(), Set.of(), syncId, Optional.of(at));

@@ -86,7 +86,7 @@ final class JournalArchive {
   private static boolean move(Path from, Path history) {
     StateFiles.createDirectories(history);
     List<Path> files = files(history);
-    long number = files.isEmpty() ? 1 : number(files.get(files.size() - 1)) + 1;
+    long number = files.isEmpty() ? 1 : number(files.getLast()) + 1;
     Path to = history.resolve(number + ".jsonl");
     try {
       StateFiles.move(from, to);

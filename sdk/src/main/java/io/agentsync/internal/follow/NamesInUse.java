@@ -53,9 +53,7 @@ public final class NamesInUse {
     }
     try (Journal journal = found.get()) {
       List<byte[]> lines = ActivityJournals.readOn(journal);
-      return lines.isEmpty()
-          ? Optional.empty()
-          : NamesInUseCodec.decodeQuestion(lines.get(lines.size() - 1));
+      return lines.isEmpty() ? Optional.empty() : NamesInUseCodec.decodeQuestion(lines.getLast());
     }
   }
 

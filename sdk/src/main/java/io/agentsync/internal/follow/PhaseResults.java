@@ -132,7 +132,7 @@ public final class PhaseResults {
             }
           });
       if (!found.isEmpty()) {
-        return Optional.of(found.get(found.size() - 1));
+        return Optional.of(found.getLast());
       }
     }
     return Optional.empty();

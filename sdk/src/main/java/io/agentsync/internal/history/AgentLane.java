@@ -111,8 +111,7 @@ public final class AgentLane {
     }
     Optional<String> place =
         times.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
-    Optional<Stall> stall =
-        own.isEmpty() ? Optional.empty() : stall(span, own.get(own.size() - 1).sample());
+    Optional<Stall> stall = own.isEmpty() ? Optional.empty() : stall(span, own.getLast().sample());
     return new Span(span.agent(), span.kind(), span.label(), span.from(), span.to(), place, stall);
   }
 

@@ -45,7 +45,7 @@ public final class StoryFolds {
   /** One generation or, at a phase, all attempts of one wait. */
   private record Wait(List<Attempt> attempts) {
     Attempt last() {
-      return attempts.get(attempts.size() - 1);
+      return attempts.getLast();
     }
 
     Duration length() {
@@ -84,7 +84,7 @@ public final class StoryFolds {
   }
 
   private Wait latest() {
-    return waits.get(waits.size() - 1);
+    return waits.getLast();
   }
 
   /** A generation that everyone has given up no longer has a first arrival. */
@@ -122,7 +122,7 @@ public final class StoryFolds {
       for (Attempt attempt : wait.attempts()) {
         boolean keep = kept.contains(attempt.number());
         // The generations of an unreadable journal are unknown, so no fold may claim them.
-        boolean gap = !run.isEmpty() && run.get(run.size() - 1).number() != attempt.number() - 1;
+        boolean gap = !run.isEmpty() && run.getLast().number() != attempt.number() - 1;
         if (keep || gap) {
           if (run.size() >= SHORTEST_RUN) {
             folds.add(fold(run));
@@ -139,7 +139,7 @@ public final class StoryFolds {
 
   private static Fold fold(List<Attempt> run) {
     long failed = run.stream().filter(Attempt::failed).count();
-    return new Fold(run.get(0).number(), run.get(run.size() - 1).number(), failed);
+    return new Fold(run.getFirst().number(), run.getLast().number(), failed);
   }
 
   private Set<Long> kept() {

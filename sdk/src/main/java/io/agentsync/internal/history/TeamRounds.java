@@ -153,7 +153,7 @@ public final class TeamRounds {
     Map<Long, List<MemberChange>> byRound = new HashMap<>();
     for (Phase phase : phases) {
       if (!phase.attempts().isEmpty()) {
-        WaitStatus point = last(phase.attempts()).point();
+        WaitStatus point = phase.attempts().getLast().point();
         members
             .next(point.phase().orElseThrow(), point.status().required(), point.status().arrived())
             .stream()
@@ -175,7 +175,7 @@ public final class TeamRounds {
     Set<String> members = new HashSet<>();
     attemptsOf(team)
         .values()
-        .forEach(it -> members.addAll(last(it).point().phase().orElseThrow().members()));
+        .forEach(it -> members.addAll(it.getLast().point().phase().orElseThrow().members()));
     return members;
   }
 
@@ -215,18 +215,18 @@ public final class TeamRounds {
               start,
               timed,
               attempts,
-              last(attempts).point().status().required());
+              attempts.getLast().point().status().required());
       phases.add(phase);
-      start = last(attempts).to();
+      start = attempts.getLast().to();
       next = each.getKey().next(team.size());
     }
-    Phase newest = last(phases);
+    Phase newest = phases.getLast();
     if (!subset
         && newest.completed()
         && outcome != JobOutcome.GOOD
         && (outcome != JobOutcome.RUNNING || start.isBefore(to))
         && !hasMovedOn(team, start)) {
-      PhaseStatus previous = last(newest.attempts()).point().phase().orElseThrow();
+      PhaseStatus previous = newest.attempts().getLast().point().phase().orElseThrow();
       Set<String> members = new HashSet<>(previous.members());
       members.addAll(previous.nextGuests());
       Phase begun = phase(team, next, start, true, List.of(), members);
@@ -250,7 +250,7 @@ public final class TeamRounds {
         .anyMatch(it ->
             !it.equals(team)
                 && everyone(it).containsAll(everyone(team))
-                && last(attemptsOf(it).lastEntry().getValue()).from().isAfter(since));
+                && attemptsOf(it).lastEntry().getValue().getLast().from().isAfter(since));
   }
 
   private Phase phase(
@@ -261,14 +261,14 @@ public final class TeamRounds {
       List<Wait> attempts,
       Set<String> members) {
     boolean completed =
-        !attempts.isEmpty() && !last(attempts).point().phase().orElseThrow().attempted();
+        !attempts.isEmpty() && !attempts.getLast().point().phase().orElseThrow().attempted();
     List<Turn> turns = new ArrayList<>();
     Phase phase =
         new Phase(
             team.get(position.index()),
             position.round(),
             start,
-            completed ? last(attempts).to() : to,
+            completed ? attempts.getLast().to() : to,
             completed,
             attempts,
             Collections.unmodifiableList(turns));
@@ -370,9 +370,5 @@ public final class TeamRounds {
                   .took());
     }
     return sum;
-  }
-
-  private static <T> T last(List<T> list) {
-    return list.get(list.size() - 1);
   }
 }

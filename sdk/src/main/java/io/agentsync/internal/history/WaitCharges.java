@@ -153,8 +153,8 @@ public final class WaitCharges {
 
   private WaitCharges(List<Barrier> attempts, Moment now) {
     this.origin = attempts.get(0).first().map(Arrive::at).orElse(attempts.get(0).openedAt());
-    this.end = endOf(attempts.get(attempts.size() - 1), now);
-    this.isPhase = attempts.get(attempts.size() - 1).asPhase().isPresent();
+    this.end = endOf(attempts.getLast(), now);
+    this.isPhase = attempts.getLast().asPhase().isPresent();
     long required = Long.MIN_VALUE;
     for (int i = 0; i < attempts.size(); i++) {
       Barrier attempt = attempts.get(i);
@@ -440,11 +440,11 @@ public final class WaitCharges {
 
     /** Of several changes at the same time, only the result counts. */
     void noteTurn(long at) {
-      if (!turns.isEmpty() && turns.get(turns.size() - 1).at == at) {
-        turns.remove(turns.size() - 1);
+      if (!turns.isEmpty() && turns.getLast().at == at) {
+        turns.removeLast();
       }
       Kind kind = kind();
-      if (turns.isEmpty() || turns.get(turns.size() - 1).kind != kind) {
+      if (turns.isEmpty() || turns.getLast().kind != kind) {
         turns.add(new Turn(at, kind));
       }
     }

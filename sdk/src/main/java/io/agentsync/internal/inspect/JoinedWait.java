@@ -20,6 +20,6 @@ record JoinedWait(
     Optional<Failed> failure) {
 
   Generation last() {
-    return attempts.get(attempts.size() - 1);
+    return attempts.getLast();
   }
 }

@@ -352,7 +352,7 @@ public final class StatisticsCollector {
 
     private boolean continuesWait(Generation next) {
       return !attempts.isEmpty()
-          && attempts.get(attempts.size() - 1).number() == next.number() - 1
+          && attempts.getLast().number() == next.number() - 1
           && next.asPhase().filter(PhaseAttempt::isRetry).isPresent();
     }
 
@@ -361,7 +361,7 @@ public final class StatisticsCollector {
       if (counted == null) {
         return;
       }
-      Generation last = attempts.get(attempts.size() - 1);
+      Generation last = attempts.getLast();
       if (attempts.size() > 1) {
         counted = counted.without(WaitCharges.of(attempts, time.now()).pauses());
       }

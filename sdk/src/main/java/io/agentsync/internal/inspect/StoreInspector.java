@@ -145,7 +145,7 @@ public final class StoreInspector {
                 new FormerWorkers(subjects, store),
                 ownLast)
             .examine(point.space());
-    Subject subject = read.subjects().get(read.subjects().size() - 1);
+    Subject subject = read.subjects().getLast();
     List<Explanation> causes =
         read.causes().stream().filter(it -> it.concerns(subject.status())).toList();
     WaitDiagnosis found = read.diagnoser().diagnose(subject, causes, cleanedUp.get(), audience);

@@ -43,9 +43,9 @@ public record FailedRun(Program program, Instant endedBy) {
   public Optional<Generation> newestOf(List<Generation> generations) {
     // The run that follows a death may reopen a gather in the very instant in which it begins.
     Instant end = program.ending() instanceof Ending.Died ? endedBy.minusNanos(1) : endedBy;
-    return generations.stream()
+    return generations.reversed().stream()
         .filter(it -> !it.openedAt().wall().isAfter(end))
-        .reduce((earlier, later) -> later);
+        .findFirst();
   }
 
   /** Returns whether it has ended only because a wait had failed (JOB-9). */

@@ -36,13 +36,12 @@ public record JobAgent(
     }
     List<JobAgent> parts = new ArrayList<>();
     byScope.forEach((scope, own) ->
-        parts.add(
-            new JobAgent(name, scope, own, info.filter(any -> own.get(own.size() - 1).current()))));
+        parts.add(new JobAgent(name, scope, own, info.filter(any -> own.getLast().current()))));
     return parts;
   }
 
   public RegistrationPeriod latest() {
-    return periods.get(periods.size() - 1);
+    return periods.getLast();
   }
 
   public Ending ending() {

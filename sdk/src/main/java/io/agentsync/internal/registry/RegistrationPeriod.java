@@ -30,8 +30,7 @@ public record RegistrationPeriod(
     for (AgentState journal : journals) {
       for (Change change : journal.changes()) {
         Registration next = change.registration().orElse(null);
-        Registration held =
-            open.isEmpty() ? null : open.get(open.size() - 1).registration().orElseThrow();
+        Registration held = open.isEmpty() ? null : open.getLast().registration().orElseThrow();
         if (held != null && (next == null || !continues(held, next))) {
           boolean own = next == null ? !isCleanup(change, held, journal) : isHandover(held, next);
           periods.add(
@@ -230,16 +229,16 @@ public record RegistrationPeriod(
 
   /** Returns what the agent had said that it was doing before it reported an error. */
   public Optional<String> actionBeforeError() {
-    return changes.stream()
+    return changes.reversed().stream()
         .flatMap(it -> it.registration().stream())
         .filter(it -> it.status() != AgentStatus.ERROR)
-        .reduce((earlier, later) -> later)
+        .findFirst()
         .flatMap(Registration::action);
   }
 
   /** Returns the registration as its last record left it. */
   public Registration last() {
-    return changes.get(changes.size() - 1).registration().orElseThrow();
+    return changes.getLast().registration().orElseThrow();
   }
 
   /** Returns the last time at which the agent is known to have been running in this period. */
@@ -259,7 +258,7 @@ public record RegistrationPeriod(
       // A stopped command stays registered, and may be deregistered much later.
       return last().reported().at();
     }
-    return end.orElse(changes.get(changes.size() - 1)).at().wall();
+    return end.orElse(changes.getLast()).at().wall();
   }
 
   /** Returns the run that the agent was registered for, or has failed in. */

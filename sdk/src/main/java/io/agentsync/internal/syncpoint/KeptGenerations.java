@@ -87,7 +87,7 @@ public final class KeptGenerations {
 
   /** Returns the newest generation, which is always whole; null if none has been opened. */
   @Nullable Generation newest() {
-    return whole.isEmpty() ? null : whole.get(whole.size() - 1);
+    return whole.isEmpty() ? null : whole.getLast();
   }
 
   long nextNumber() {

@@ -51,7 +51,7 @@ public final class SavedRound {
   public static Optional<SyncResult> result(String phase, long round, List<SyncRecord> records) {
     if (records.isEmpty()
         || !(records.get(0) instanceof Head head && head.completed() == round)
-        || !(records.get(records.size() - 1) instanceof Ended ended)) {
+        || !(records.getLast() instanceof Ended ended)) {
       return Optional.empty();
     }
     Map<String, Object> payloads = new TreeMap<>();

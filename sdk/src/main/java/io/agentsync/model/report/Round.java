@@ -20,8 +20,7 @@ public record Round(
 
   /** Returns whether the team has completed the round's last phase. */
   public boolean completed() {
-    return phases.stream()
-        .anyMatch(it -> it.completed() && it.id().equals(team.get(team.size() - 1)));
+    return phases.stream().anyMatch(it -> it.completed() && it.id().equals(team.getLast()));
   }
 
   /**
@@ -52,7 +51,7 @@ public record Round(
     }
 
     public Optional<Wait> lastAttempt() {
-      return attempts.isEmpty() ? Optional.empty() : Optional.of(attempts.get(attempts.size() - 1));
+      return attempts.isEmpty() ? Optional.empty() : Optional.of(attempts.getLast());
     }
   }
 

@@ -214,7 +214,7 @@ public record WaitStatus(
     List<SyncStatus> all = new ArrayList<>(setbacks);
     all.add(status);
     all.sort(Comparator.comparingLong(SyncStatus::generation));
-    SyncStatus newest = all.remove(all.size() - 1);
+    SyncStatus newest = all.removeLast();
     return new WaitStatus(
         newest,
         gather,

@@ -135,7 +135,7 @@ final class Excerpts {
 
   /** The last fork comes first, because it tells the name from its nearest neighbor. */
   private static String around(int[] text, List<Integer> forks, int columns) {
-    int last = forks.get(forks.size() - 1);
+    int last = forks.getLast();
     BitSet kept = new BitSet();
     addWord(text, kept, last, columns);
     if (kept.isEmpty()) {

@@ -80,7 +80,7 @@ public final class FreeText {
         return false;
       }
       List<String> parts = List.of(stored.substring(head.length()).split("…", -1));
-      return name.endsWith(parts.get(parts.size() - 1)) && parts.stream().allMatch(name::contains);
+      return name.endsWith(parts.getLast()) && parts.stream().allMatch(name::contains);
     };
   }
 

@@ -33,7 +33,7 @@ public final class Throwables {
   /** Returns the innermost cause. */
   public static Throwable root(Throwable thrown) {
     List<Throwable> chain = chain(thrown);
-    return chain.get(chain.size() - 1);
+    return chain.getLast();
   }
 
   /** Returns the class and the message. */

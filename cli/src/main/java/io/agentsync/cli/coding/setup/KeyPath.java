@@ -25,7 +25,7 @@ record KeyPath(List<Object> steps) {
   }
 
   Object last() {
-    return steps.get(steps.size() - 1);
+    return steps.getLast();
   }
 
   boolean isRoot() {

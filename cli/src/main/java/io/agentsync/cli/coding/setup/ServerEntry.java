@@ -120,7 +120,7 @@ final class ServerEntry {
    * of the newer variables, the user may have removed the others.
    */
   boolean updatesVariables() {
-    List<String> latest = EARLIER_VARIABLES.get(EARLIER_VARIABLES.size() - 1);
+    List<String> latest = EARLIER_VARIABLES.getLast();
     // Any other selection means that the user has removed a name.
     return isFromSetup()
         && EARLIER_VARIABLES.contains(latest.stream().filter(listed()::contains).toList())

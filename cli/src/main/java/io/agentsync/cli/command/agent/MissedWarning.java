@@ -120,7 +120,7 @@ final class MissedWarning implements AutoCloseable {
       warn(new GenerationId(syncId, generation).toString());
     }
     if (named < missed.size()) {
-      GenerationId last = new GenerationId(syncId, missed.get(missed.size() - 1));
+      GenerationId last = new GenerationId(syncId, missed.getLast());
       warn("%d more generations up to %s".formatted(missed.size() - named, last));
     }
     call.messages().printWrapped(ADVICE);

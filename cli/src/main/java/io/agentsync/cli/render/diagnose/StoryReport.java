@@ -152,7 +152,7 @@ public record StoryReport(
         history.succeeded().stream().map(this::name).collect(Collectors.toSet());
     List<String> lines = new ArrayList<>();
     byName.forEach((name, failures) -> {
-      WaitHistory.Failed last = failures.get(failures.size() - 1);
+      WaitHistory.Failed last = failures.getLast();
       List<Text> summary = last.explanation().summary();
       String what =
           history.roundOf(last.generation().number()).isEmpty()

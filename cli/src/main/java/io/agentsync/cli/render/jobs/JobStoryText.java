@@ -352,12 +352,12 @@ final class JobStoryText {
   }
 
   private Optional<Span> lastStep(Work work) {
-    return spans.getOrDefault(work.agent(), List.of()).stream()
+    return spans.getOrDefault(work.agent(), List.of()).reversed().stream()
         .filter(it ->
             it.from().isBefore(work.to())
                 && !it.to().isBefore(work.from())
                 && (it.label().isPresent() || it.place().isPresent()))
-        .reduce((earlier, later) -> later);
+        .findFirst();
   }
 
   private List<String> frame(String indent, Fault fault) {

@@ -239,7 +239,7 @@ record JobsScreen(JobList list, ShortScopes ids, Instant now, TextStyle style) {
         .forEach(
             it -> jobs.add(ids.name(it.scope()) + " " + TimeText.exact(it.latestDuration(now))));
     while (jobs.size() > 1 && ("Slowest: " + String.join(", ", jobs) + median).length() > width()) {
-      jobs.remove(jobs.size() - 1);
+      jobs.removeLast();
     }
     return line(Tone.PLAIN, "Slowest: ", String.join(", ", jobs) + median, "");
   }

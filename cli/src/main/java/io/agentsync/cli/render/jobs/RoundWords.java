@@ -153,7 +153,7 @@ public final class RoundWords {
     List<Row> rows = new ArrayList<>();
     notable.forEach(it -> rows.add(row(it, remark(it))));
     if (!arrivals.isEmpty() && arrivals.size() == phase.turns().size()) {
-      Turn last = arrivals.get(arrivals.size() - 1);
+      Turn last = arrivals.getLast();
       if (notable.stream()
           .allMatch(it ->
               !it.arrived().orElseThrow().plus(HOLDS_UP).isAfter(last.arrived().orElseThrow()))) {
@@ -195,15 +195,13 @@ public final class RoundWords {
     if (turn.faults().isEmpty()) {
       return Optional.empty();
     }
-    Fault last = turn.faults().get(turn.faults().size() - 1);
+    Fault last = turn.faults().getLast();
     List<String> errors = turn.faults().stream().flatMap(it -> it.error().stream()).toList();
     if (errors.isEmpty()) {
       return Optional.of("stopped");
     }
     String failures =
-        Phrases.count(errors.size(), "failure")
-            + ": "
-            + StoryWords.onOneLine(errors.get(errors.size() - 1));
+        Phrases.count(errors.size(), "failure") + ": " + StoryWords.onOneLine(errors.getLast());
     if (last.error().isEmpty()) {
       return Optional.of("stopped after " + failures);
     }
@@ -253,9 +251,9 @@ public final class RoundWords {
                   .filter(cause -> cause.severity() != Severity.INFO || evenIfCompleted)
                   .isPresent());
     }
-    return phase.attempts().stream()
+    return phase.attempts().reversed().stream()
         .filter(it -> evenIfCompleted && it.cause().isPresent())
-        .reduce((earlier, later) -> later);
+        .findFirst();
   }
 
   private static String beginning(

@@ -67,7 +67,7 @@ final class RoundsText {
       shown = brief.size() == all.size() ? brief : lastRounds(room - 1, false);
     }
     for (int rows = Math.max(1, room); shown.isEmpty() && !all.isEmpty(); rows--) {
-      List<String> last = lines(all.get(all.size() - 1), true, rows);
+      List<String> last = lines(all.getLast(), true, rows);
       if (last.size() < room || rows == 1) {
         shown = List.of(last);
       }

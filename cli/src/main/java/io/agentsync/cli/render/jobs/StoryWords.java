@@ -92,7 +92,7 @@ public record StoryWords(
     if (!story.hasOneTeam()) {
       return "";
     }
-    Round last = story.rounds().get(story.rounds().size() - 1);
+    Round last = story.rounds().getLast();
     return last.completed()
         ? ", after " + Phrases.count(last.number(), "round")
         : ", in round " + last.number();

@@ -188,9 +188,7 @@ public record TrackRecord(
       failures++;
     }
     Optional<Generation> previous =
-        generations.isEmpty()
-            ? Optional.empty()
-            : Optional.of(generations.get(generations.size() - 1));
+        generations.isEmpty() ? Optional.empty() : Optional.of(generations.getLast());
     return new TrackRecord(
         failures,
         missing,
@@ -261,9 +259,7 @@ public record TrackRecord(
             point.boundSpec().isPresent(),
             point.completed(),
             latest,
-            point.generations().stream()
-                .filter(Generation::completed)
-                .reduce((earlier, later) -> later),
+            point.generations().reversed().stream().filter(Generation::completed).findFirst(),
             phase,
             phase.map(PhaseAttempt::round),
             phase.map(PhaseAttempt::guests).orElse(Set.of()));

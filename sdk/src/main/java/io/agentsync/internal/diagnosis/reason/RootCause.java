@@ -108,7 +108,7 @@ public record RootCause(
   private static List<Wait> waitsOfAll(List<RootCause> causes) {
     List<Wait> chain = new ArrayList<>(causes.get(0).waits);
     if (!chain.isEmpty()) {
-      Wait last = chain.remove(chain.size() - 1);
+      Wait last = chain.removeLast();
       Set<String> missing =
           causes.stream()
               .flatMap(it -> it.waits.stream())
@@ -126,8 +126,7 @@ public record RootCause(
     for (int i = 0; i < waits.size() - 1; i++) {
       found.addAll(waits.get(i).arrived());
     }
-    found.removeIf(
-        it -> agents.contains(it) || !waits.get(waits.size() - 1).missing().contains(it));
+    found.removeIf(it -> agents.contains(it) || !waits.getLast().missing().contains(it));
     return found;
   }
 

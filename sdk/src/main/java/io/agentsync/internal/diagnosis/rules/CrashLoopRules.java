@@ -47,7 +47,7 @@ final class CrashLoopRules {
     if (crashes.size() < FEWEST_CRASHES) {
       return Optional.empty();
     }
-    AgentExit last = crashes.get(crashes.size() - 1);
+    AgentExit last = crashes.getLast();
     Death death =
         last.code().isPresent()
             ? new Exited(last.code().get(), sign(last), Optional.empty(), last.detail())
@@ -72,7 +72,7 @@ final class CrashLoopRules {
     if (own.reason() instanceof Left left) {
       return Optional.of(agent.warning(new ExitLoop(exits.size(), left.sign(), Optional.empty())));
     }
-    LastSign last = sign(exits.get(exits.size() - 1));
+    LastSign last = sign(exits.getLast());
     return restart(agent, own, exits)
         .map(start -> agent.warning(new ExitLoop(exits.size(), last, Optional.of(start))));
   }

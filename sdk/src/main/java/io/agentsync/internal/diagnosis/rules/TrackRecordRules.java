@@ -75,8 +75,7 @@ final class TrackRecordRules {
             && at.status().missing().stream()
                 .allMatch(other -> lag.missedBy(other, began).size() < missed.size());
     return behind
-        ? Optional.of(
-            new Guess(Guess.Kind.BEHIND, waiter.id(), missed.get(missed.size() - 1).number()))
+        ? Optional.of(new Guess(Guess.Kind.BEHIND, waiter.id(), missed.getLast().number()))
         : Optional.empty();
   }
 }

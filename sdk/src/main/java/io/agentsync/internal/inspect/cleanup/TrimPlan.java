@@ -169,7 +169,7 @@ final class TrimPlan {
 
   private static @Nullable RegistrationPeriod latest(AgentState agent) {
     List<RegistrationPeriod> periods = RegistrationPeriod.of(List.of(agent));
-    return periods.isEmpty() ? null : periods.get(periods.size() - 1);
+    return periods.isEmpty() ? null : periods.getLast();
   }
 
   boolean hasTrimmedGather() {

@@ -146,7 +146,7 @@ public final class VanishedRuns {
     }
     JobAgent program =
         new JobAgent(Programs.AGENT, job, RegistrationPeriod.of(journals), Optional.empty());
-    return FailedRun.allOf(program, changes.get(changes.size() - 1).at().wall()).stream()
+    return FailedRun.allOf(program, changes.getLast().at().wall()).stream()
         .filter(it -> !it.endedBy().isBefore(since) && !it.endedBy().isAfter(until))
         .toList();
   }

@@ -344,7 +344,7 @@ record JobSummarizer(
       List<RegistrationPeriod> periods = teams.withoutIdleStarts(agent.name(), agent.periods());
       if (!periods.isEmpty()) {
         times.add(periods.get(0).from());
-        times.add(periods.get(periods.size() - 1).lastSign(agent.info()));
+        times.add(periods.getLast().lastSign(agent.info()));
       }
     }
     cancellation.ifPresent(it -> times.add(it.at()));

@@ -157,7 +157,7 @@ public final class JobTeammates {
 
   private State stateOf(String agent, AgentState journal, SignsOfLifeReader signs) {
     List<RegistrationPeriod> periods = RegistrationPeriod.of(List.of(journal));
-    RegistrationPeriod last = periods.get(periods.size() - 1);
+    RegistrationPeriod last = periods.getLast();
     Ending ending = last.ending(journal.registration().flatMap(it -> infoOf(agent, it, signs)));
     if (ending instanceof Ending.Running) {
       return State.RUNNING;

@@ -88,7 +88,7 @@ final class ArchivedGenerations {
   /** Reads at least one more journal before a head, or finds out that there is none. */
   void readOlder(Head current) {
     List<Outline> known = before(current);
-    Head oldest = known.isEmpty() ? current : known.get(known.size() - 1).head();
+    Head oldest = known.isEmpty() ? current : known.getLast().head();
     Set<Head> newer = new HashSet<>(Set.of(current));
     known.forEach(journal -> newer.add(journal.head()));
     boolean small = known.stream().mapToLong(Outline::bytes).sum() < known.size() * SMALL_JOURNAL;
@@ -99,7 +99,7 @@ final class ArchivedGenerations {
         for (int i = 1; i < found.size(); i++) {
           before.put(found.get(i).head(), found.get(i - 1));
         }
-        before.put(oldest, found.get(found.size() - 1));
+        before.put(oldest, found.getLast());
         return;
       }
     }

@@ -166,7 +166,7 @@ final class OutcomePublisher {
     if (!announced && durability == Durability.POWER) {
       journal.sync();
     }
-    settled = ended.get(ended.size() - 1).number();
+    settled = ended.getLast().number();
     for (Generation generation : ended) {
       if (!generation.announced()) {
         announce(generation, now);

@@ -81,7 +81,7 @@ final class PastGenerations {
     ArchivedGenerations journals = archive();
     Head current = point.head().orElseThrow();
     List<Outline> known = journals.before(current);
-    Head last = known.isEmpty() ? current : known.get(known.size() - 1).head();
+    Head last = known.isEmpty() ? current : known.getLast().head();
     Head oldest = journals.isOldest(last) ? Head.FIRST : last;
     if (oldest.equals(current) || (point.oldOutcomes().hasRecalledAny() && oldest.equals(given))) {
       Supplier<Head> read =
