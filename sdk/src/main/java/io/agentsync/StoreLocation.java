@@ -128,8 +128,7 @@ public record StoreLocation(String location, boolean given) {
   }
 
   private static String unnamed(Map<String, String> environment, Path directory) {
-    Optional<Path> own =
-        GitRepository.store(directory).flatMap(it -> GitRepository.resolve(it, ""));
+    Optional<Path> own = GitRepository.store(directory).flatMap(GitRepository::realPath);
     return own.isPresent() ? Location.of(own.get()) : ofUser(environment);
   }
 

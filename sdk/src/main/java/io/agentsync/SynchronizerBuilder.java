@@ -296,7 +296,7 @@ public final class SynchronizerBuilder {
     }
     StoreLocation found = StoreLocation.find(store, environment, directory);
     return DefaultStore.is(found.location(), found.given(), environment, directory)
-        ? GitRepository.resolve(directory, "").map(Path::toString)
+        ? GitRepository.realPath(directory).map(Path::toString)
         : Optional.empty();
   }
 

@@ -40,7 +40,7 @@ public final class GitRepository {
     for (Path at = absolute(directory); at != null; at = at.getParent()) {
       Path git = at.resolve(".git");
       if (read(git.resolve("HEAD")).isPresent()) {
-        return resolve(git, "");
+        return realPath(git);
       }
       // In a worktree or submodule, .git is a file that points to the Git directory.
       String pointer = read(git).orElse("");
@@ -66,7 +66,11 @@ public final class GitRepository {
   }
 
   /** Returns the real path, or empty if it does not exist, as when a repository has been moved. */
-  public static Optional<Path> resolve(Path directory, String path) {
+  public static Optional<Path> realPath(Path directory) {
+    return resolve(directory, "");
+  }
+
+  private static Optional<Path> resolve(Path directory, String path) {
     try {
       return Optional.of(directory.resolve(path).toRealPath());
     } catch (IOException | InvalidPathException e) {
