@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /** The registered agents and what they are doing. Those that need attention come first. */
@@ -82,9 +83,9 @@ record AgentsView(
     List<String> lines = new ArrayList<>();
     lines.add("");
     lines.add(LogView.rule(title(shown.size()), size, style));
-    for (int first = 0; first < shown.size(); first += columns) {
+    for (List<AgentEntry> inRow : shown.stream().gather(Gatherers.windowFixed(columns)).toList()) {
       ScreenRow row = new ScreenRow(size, style);
-      for (AgentEntry agent : shown.subList(first, Math.min(first + columns, shown.size()))) {
+      for (AgentEntry agent : inRow) {
         int width = size.columns() / columns - 2;
         row.cell(tone(agent), text(agent, nameWidth, width), width).gap(2);
       }

@@ -83,13 +83,10 @@ public final class OriginOperations {
 
   /** Splits workers into portions whose names each fit into a record. */
   static List<Set<String>> portions(Collection<String> workers) {
-    List<String> all = List.copyOf(workers);
-    List<Set<String>> portions = new ArrayList<>();
-    for (int from = 0; from < all.size(); from += ReopenOperation.AT_ONCE) {
-      portions.add(
-          Names.sorted(all.subList(from, Math.min(all.size(), from + ReopenOperation.AT_ONCE))));
-    }
-    return portions;
+    return workers.stream()
+        .gather(Gatherers.windowFixed(ReopenOperation.AT_ONCE))
+        .map(Names::sorted)
+        .toList();
   }
 
   private static Optional<Gather> writable(SyncPoint point) {

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Gatherers;
 
 /**
  * Writes the records of a gather without its outdated attempts (JOB-15). The attempts that stay
@@ -148,13 +149,15 @@ public final class TrimmedGather {
       add(new LaterFormat(op(), record.at()));
       add(new Revise(op(), oldest.number(), Revise.How.HOLD, workers, record.at()));
     }
-    List<String> named =
-        oldest.displayNames().keySet().stream().filter(left::contains).sorted().toList();
-    for (int from = 0; from < named.size(); from += NAMES_AT_ONCE) {
+    List<List<String>> pages =
+        oldest.displayNames().keySet().stream()
+            .filter(left::contains)
+            .sorted()
+            .gather(Gatherers.windowFixed(NAMES_AT_ONCE))
+            .toList();
+    for (List<String> page : pages) {
       Map<String, String> names = new HashMap<>();
-      named
-          .subList(from, Math.min(named.size(), from + NAMES_AT_ONCE))
-          .forEach(worker -> names.put(worker, oldest.displayNames().getOrDefault(worker, "")));
+      page.forEach(worker -> names.put(worker, oldest.displayNames().getOrDefault(worker, "")));
       addInputs(oldest, new InputChanges(List.of(), names));
     }
   }

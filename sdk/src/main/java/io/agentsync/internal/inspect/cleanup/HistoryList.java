@@ -24,6 +24,7 @@ import java.util.UUID;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
@@ -145,10 +146,11 @@ final class HistoryList {
   /** Makes the lines durable that no list has yet. */
   void flush() {
     Set<Past> stored = stored(Past.class).collect(Collectors.toSet());
-    List<Past> lines = jobs.values().stream().filter(it -> !stored.contains(it)).toList();
-    for (int from = 0; from < lines.size(); from += LINES_AT_ONCE) {
-      append(own, lines.subList(from, Math.min(lines.size(), from + LINES_AT_ONCE)));
-    }
+    jobs.values().stream()
+        .filter(it -> !stored.contains(it))
+        .gather(Gatherers.windowFixed(LINES_AT_ONCE))
+        .toList()
+        .forEach(lines -> append(own, lines));
   }
 
   private void append(JournalName list, List<? extends JobRecord> records) {
