@@ -87,22 +87,20 @@ final class ArrivalCost {
   /** Lets an agent meet the others until the synchronizer is closed. */
   private void start(AgentSynchronizer synchronizer, String name) {
     Agent agent = synchronizer.agent(name).with(AGENTS.toArray(String[]::new)).join();
-    Thread thread =
-        new Thread(
-            () -> {
-              try {
-                while (agent.meet("benchmark").success()) {
-                  arrivals.increment();
-                }
-              } catch (AgentSyncException | InterruptedException e) {
-                if (!measured) {
-                  throw new IllegalStateException(e);
-                }
-              }
-            },
-            name);
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform()
+        .daemon()
+        .name(name)
+        .start(() -> {
+          try {
+            while (agent.meet("benchmark").success()) {
+              arrivals.increment();
+            }
+          } catch (AgentSyncException | InterruptedException e) {
+            if (!measured) {
+              throw new IllegalStateException(e);
+            }
+          }
+        });
   }
 
   /** Returns the processor time of an arrival in reference loops. */

@@ -65,9 +65,7 @@ final class AgentRunner implements ApplicationListener<ApplicationReadyEvent>, A
 
   /** Virtual threads are daemons, so the JVM would exit while the agents are still running. */
   private void keepJvmAlive() {
-    Thread keeper = new Thread(this::awaitAgents, "agent-sync-keep-alive");
-    keeper.setDaemon(false);
-    keeper.start();
+    Thread.ofPlatform().daemon(false).name("agent-sync-keep-alive").start(this::awaitAgents);
   }
 
   private void awaitAgents() {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -54,18 +55,18 @@ final class SharedReading implements AutoCloseable {
   static SharedReading of(AgentSynchronizer synchronizer, Duration forgetAfter) {
     // The synchronizer's own reports cover only its job or run, if it has one.
     StoreAdmin wholeStore = InternalAccess.admin(InternalAccess.in(synchronizer, Scope.NONE));
+    // A thread must inherit no thread-local values from the request that needs it.
+    ThreadFactory threads =
+        Thread.ofPlatform()
+            .daemon()
+            .name("agent-sync-health")
+            .inheritInheritableThreadLocals(false)
+            .factory();
     return new SharedReading(
         () -> HealthReports.requireReachable(wholeStore),
         () -> HealthReports.details(wholeStore, forgetAfter),
-        Executors.newCachedThreadPool(SharedReading::thread),
+        Executors.newCachedThreadPool(threads),
         System::nanoTime);
-  }
-
-  /** Returns a daemon that inherits no thread-local values from the request that needs it. */
-  private static Thread thread(Runnable work) {
-    Thread thread = new Thread(null, work, "agent-sync-health", 0, false);
-    thread.setDaemon(true);
-    return thread;
   }
 
   /** Returns the latest reading, and starts the next one if it is due. */

@@ -54,17 +54,17 @@ final class McpCommand extends Subcommand<ExitCode> {
   private ExitCode serve(McpServer server) throws Exception {
     CompletableFuture<ExitCode> end = new CompletableFuture<>();
     Thread reader =
-        new Thread(
-            () -> {
+        Thread.ofPlatform()
+            .daemon()
+            .name("sync-diag-mcp-input")
+            .unstarted(() -> {
               try {
                 server.serve(call.input());
                 end.complete(ExitCode.DONE);
               } catch (IOException e) {
                 end.completeExceptionally(e);
               }
-            },
-            "sync-diag-mcp-input");
-    reader.setDaemon(true);
+            });
     reader.setUncaughtExceptionHandler((thread, failure) -> end.completeExceptionally(failure));
     try (var _ =
         new SignalHandlers(

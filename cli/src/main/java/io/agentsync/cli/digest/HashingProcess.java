@@ -136,9 +136,7 @@ public final class HashingProcess {
   }
 
   private static void startDaemon(Runnable work) {
-    Thread thread = new Thread(work);
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().daemon().start(work);
   }
 
   private record Request(int position, String name, String key) {}

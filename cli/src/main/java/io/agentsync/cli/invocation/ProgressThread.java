@@ -20,9 +20,7 @@ record ProgressThread(ProgressLine line, OutputStream err, Charset charset) {
   private static final int USUAL_COLUMNS = 80;
 
   void start() {
-    Thread thread = new Thread(this::run, "sync-diag-progress");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().daemon().name("sync-diag-progress").start(this::run);
   }
 
   private void run() {

@@ -133,17 +133,15 @@ public final class CauseNotifier {
   private void forwardOutput(Process process) {
     OutputStream to =
         quiet ? OutputStream.nullOutputStream() : new FileOutputStream(FileDescriptor.err);
-    Thread copier =
-        new Thread(
-            () -> {
-              try (InputStream from = process.getInputStream()) {
-                from.transferTo(to);
-              } catch (IOException e) {
-                // There is no other stream to report this to.
-              }
-            },
-            "sync-diag-notify");
-    copier.setDaemon(true);
-    copier.start();
+    Thread.ofPlatform()
+        .daemon()
+        .name("sync-diag-notify")
+        .start(() -> {
+          try (InputStream from = process.getInputStream()) {
+            from.transferTo(to);
+          } catch (IOException e) {
+            // There is no other stream to report this to.
+          }
+        });
   }
 }

@@ -37,9 +37,7 @@ public final class PollingThread implements AutoCloseable {
   static PollingThread start(
       Function<Optional<ScopedName>, PollResult> poll, PollInterval pollInterval) {
     PollingThread polling = new PollingThread(poll, pollInterval);
-    Thread thread = new Thread(polling::run, "sync-diag-poll");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().daemon().name("sync-diag-poll").start(polling::run);
     return polling;
   }
 

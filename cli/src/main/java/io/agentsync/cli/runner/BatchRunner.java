@@ -133,9 +133,7 @@ public final class BatchRunner implements AutoCloseable {
   }
 
   private static Thread daemon(Runnable work) {
-    Thread thread = new Thread(work, "sync-diag-output");
-    thread.setDaemon(true);
-    return thread;
+    return Thread.ofPlatform().daemon().name("sync-diag-output").unstarted(work);
   }
 
   /**

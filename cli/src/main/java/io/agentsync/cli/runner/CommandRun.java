@@ -240,10 +240,10 @@ public final class CommandRun {
       throws InterruptedException {
     // Stopping a command can take minutes, and without heartbeats it would look frozen meanwhile.
     Thread heartbeats =
-        new Thread(
-            () -> registration.sendHeartbeats(process, syncs::touch), "sync-diag-heartbeats");
-    heartbeats.setDaemon(true);
-    heartbeats.start();
+        Thread.ofPlatform()
+            .daemon()
+            .name("sync-diag-heartbeats")
+            .start(() -> registration.sendHeartbeats(process, syncs::touch));
     Optional<String> watched = settings.stopWhenEnded() ? settings.gatherId() : Optional.empty();
     Optional<Stop> stop = job.isPresent() ? job.get().await(process, watched) : Optional.empty();
     process.waitFor();

@@ -81,9 +81,7 @@ public final class CommandWatch {
     var _ = file.getChannel().lock(LeftoverSyncs.byteOf(Machine.pid()), 1, true);
     if (obey()) {
       watching = true;
-      Thread thread = new Thread(this::watch, "sync-diag-command");
-      thread.setDaemon(true);
-      thread.start();
+      Thread.ofPlatform().daemon().name("sync-diag-command").start(this::watch);
     }
     return true;
   }

@@ -63,10 +63,10 @@ public final class ExecStderr implements AutoCloseable {
   void commandStarted(Process process, Predicate<ErrorDetail> store) {
     if (relay.isPresent()) {
       relay.get().start();
-      Thread thread =
-          new Thread(() -> report(process, new StderrReporter(tail, store)), "sync-diag-stderr");
-      thread.setDaemon(true);
-      thread.start();
+      Thread.ofPlatform()
+          .daemon()
+          .name("sync-diag-stderr")
+          .start(() -> report(process, new StderrReporter(tail, store)));
     }
   }
 

@@ -83,7 +83,8 @@ final class OutputRelay implements AutoCloseable {
 
   private final Consumer<byte[]> observer;
   private final WritableByteChannel destination;
-  private final Thread pump = new Thread(this::pump, "sync-diag-relay");
+  private final Thread pump =
+      Thread.ofPlatform().daemon().name("sync-diag-relay").unstarted(this::pump);
   private final Object reading = new Object();
   private final CompletableFuture<byte[]> remainder = new CompletableFuture<>();
   private volatile boolean ended;
@@ -182,7 +183,6 @@ final class OutputRelay implements AutoCloseable {
   void start() {
     closeQuietly(placeholder);
     unlink(pipe);
-    pump.setDaemon(true);
     pump.start();
   }
 

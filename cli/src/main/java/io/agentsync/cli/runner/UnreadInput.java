@@ -103,18 +103,16 @@ public final class UnreadInput {
   /** A loop leaves an exhausted pipe to the commands that it has started in the background. */
   private static boolean hasEnded(InputStream input) {
     CompletableFuture<Boolean> ended = new CompletableFuture<>();
-    Thread reader =
-        new Thread(
-            () -> {
-              try {
-                ended.complete(input.read() < 0);
-              } catch (IOException e) {
-                ended.complete(false);
-              }
-            },
-            "sync-diag-input");
-    reader.setDaemon(true);
-    reader.start();
+    Thread.ofPlatform()
+        .daemon()
+        .name("sync-diag-input")
+        .start(() -> {
+          try {
+            ended.complete(input.read() < 0);
+          } catch (IOException e) {
+            ended.complete(false);
+          }
+        });
     return ended.completeOnTimeout(false, END_OF_INPUT.toMillis(), TimeUnit.MILLISECONDS).join();
   }
 

@@ -27,9 +27,7 @@ final class ClientProcess implements AutoCloseable {
   private ClientProcess(Process process) {
     this.process = process;
     this.in = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
-    Thread reader = new Thread(() -> read(process), "testkit-client-" + process.pid());
-    reader.setDaemon(true);
-    reader.start();
+    Thread.ofPlatform().daemon().name("testkit-client-" + process.pid()).start(() -> read(process));
   }
 
   /** Starts a {@link ClientMain}. Its first answer is "ready". */

@@ -23,8 +23,8 @@ final class NotificationListener implements AutoCloseable {
   NotificationListener(Notifier notifier) {
     this.notifier = notifier;
     notifier.watch(Records.SPACE);
-    this.thread = new Thread(this::collect, "testkit-notifications");
-    thread.setDaemon(true);
+    this.thread =
+        Thread.ofPlatform().daemon().name("testkit-notifications").unstarted(this::collect);
     thread.start();
   }
 

@@ -175,8 +175,6 @@ public final class SlowLink implements AutoCloseable {
             // The client, the server or the test has closed the connection.
           }
         };
-    Thread thread = new Thread(untilClosed, "slow-link");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().daemon().name("slow-link").start(untilClosed);
   }
 }

@@ -75,9 +75,7 @@ public final class TortureProcessMain {
     TortureProcessMain process =
         new TortureProcessMain(args[0], clocks, new FileOutputStream(args[3]));
     Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> process.logFailure(failure));
-    Thread speed = new Thread(process::measureSpeed, "testkit-speed");
-    speed.setDaemon(true);
-    speed.start();
+    Thread.ofPlatform().daemon().name("testkit-speed").start(process::measureSpeed);
     process.run(number, Long.parseLong(args[2]));
   }
 

@@ -40,8 +40,6 @@ final class ClientProcess {
   }
 
   private static Thread thread(Runnable work) {
-    Thread thread = new Thread(work, "sync-diag-mcp-heartbeats");
-    thread.setDaemon(true);
-    return thread;
+    return Thread.ofPlatform().daemon().name("sync-diag-mcp-heartbeats").unstarted(work);
   }
 }

@@ -24,8 +24,8 @@ final class LeadThread {
 
   /** Starts to wait, until the gather ends or {@link #stop} is called. */
   LeadThread(Gathering<Object> gathering) {
-    thread = new Thread(() -> lead(gathering), "sync-diag-mcp-lead");
-    thread.setDaemon(true);
+    thread =
+        Thread.ofPlatform().daemon().name("sync-diag-mcp-lead").unstarted(() -> lead(gathering));
     thread.start();
   }
 

@@ -279,8 +279,6 @@ public final class McpServer {
   }
 
   private static Thread thread(Runnable call) {
-    Thread thread = new Thread(call, "sync-diag-mcp-call");
-    thread.setDaemon(true);
-    return thread;
+    return Thread.ofPlatform().daemon().name("sync-diag-mcp-call").unstarted(call);
   }
 }

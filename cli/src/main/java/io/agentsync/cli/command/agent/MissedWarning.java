@@ -55,9 +55,7 @@ final class MissedWarning implements AutoCloseable {
 
   static MissedWarning start(Invocation call, StoreAdmin admin, String syncId, String agent) {
     MissedWarning warning = new MissedWarning(call, admin, syncId, agent);
-    Thread thread = new Thread(warning::checkDuringLongWait, "sync-diag-missed");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().daemon().name("sync-diag-missed").start(warning::checkDuringLongWait);
     return warning;
   }
 

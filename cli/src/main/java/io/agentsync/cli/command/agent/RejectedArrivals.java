@@ -40,9 +40,11 @@ public final class RejectedArrivals {
   }
 
   static void record(Invocation call, String syncId, Optional<String> agent, String reason) {
-    Thread writer = new Thread(() -> write(call, syncId, agent, reason), "sync-diag-rejection");
-    writer.setDaemon(true);
-    writer.start();
+    Thread writer =
+        Thread.ofPlatform()
+            .daemon()
+            .name("sync-diag-rejection")
+            .start(() -> write(call, syncId, agent, reason));
     try {
       writer.join(TIME_TO_RECORD.toMillis());
     } catch (InterruptedException e) {

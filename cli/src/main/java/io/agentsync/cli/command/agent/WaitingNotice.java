@@ -30,9 +30,7 @@ final class WaitingNotice implements AutoCloseable {
   static WaitingNotice start(Invocation call, AgentSynchronizer synchronizer, String syncId) {
     WaitingNotice notice = new WaitingNotice(call, synchronizer, syncId);
     if (call.messages().showsProgress()) {
-      Thread thread = new Thread(notice::refreshUntilClosed, "sync-diag-waiting");
-      thread.setDaemon(true);
-      thread.start();
+      Thread.ofPlatform().daemon().name("sync-diag-waiting").start(notice::refreshUntilClosed);
     }
     return notice;
   }

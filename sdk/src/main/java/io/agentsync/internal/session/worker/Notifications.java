@@ -359,8 +359,7 @@ public final class Notifications implements Peers, Runnable {
 
   /** Threads of pools and virtual threads have to be free for other agents meanwhile. */
   private static boolean isShared(Thread agent) {
-    return agent instanceof ForkJoinWorkerThread
-        || agent.getClass().getName().equals("java.lang.VirtualThread");
+    return agent instanceof ForkJoinWorkerThread || agent.isVirtual();
   }
 
   /** Wakes the thread of a call that another thread has settled. */
