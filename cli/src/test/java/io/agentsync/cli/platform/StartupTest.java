@@ -33,4 +33,17 @@ class StartupTest {
         .filteredOn(Pattern.compile(" (org\\.slf4j|java\\.sql|org\\.jline)\\.").asPredicate())
         .isEmpty();
   }
+
+  @Test
+  void aFirstMeetingLinksNoSwitchOverRecords(@TempDir Path store) throws Exception {
+    List<String> command =
+        Tool.command(store, "sync", "draft", "--job", "j", "--agent", "a", "--with", "a");
+    command.add(1, "-verbose:class");
+    Process sync = new ProcessBuilder(command).redirectErrorStream(true).start();
+
+    assertThat(new String(sync.getInputStream().readAllBytes(), UTF_8).lines())
+        .anyMatch(line -> line.contains(".SyncRecordCodec "))
+        .noneMatch(line -> line.contains("RecordCodec$$TypeSwitch"));
+    assertThat(sync.waitFor()).isZero();
+  }
 }

@@ -15,6 +15,17 @@ public final class JobRecordCodec {
   /** Returns a record as one JSON object in UTF-8, without a line feed. */
   public static byte[] encode(JobRecord record) {
     FieldWriter out = new FieldWriter();
+    if (record instanceof Current) {
+      // The first meeting in a job writes this, and a JVM takes several milliseconds to link a
+      // switch.
+      out.put("kind", "current");
+    } else {
+      writeRare(out, record);
+    }
+    return out.put("at", Timestamps.write(record.at())).toBytes();
+  }
+
+  private static void writeRare(FieldWriter out, JobRecord record) {
     switch (record) {
       case Cancel it ->
           out.put("kind", "cancel")
@@ -23,10 +34,9 @@ public final class JobRecordCodec {
               .put("reason", it.reason());
       case Past it ->
           out.put("kind", "past").put("job", it.job()).put("used", Timestamps.write(it.used()));
-      case Current _ -> out.put("kind", "current");
       case Checked _ -> out.put("kind", "checked");
+      case Current _ -> out.put("kind", "current");
     }
-    return out.put("at", Timestamps.write(record.at())).toBytes();
   }
 
   /** Returns the record in a line. */
