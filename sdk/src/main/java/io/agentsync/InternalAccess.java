@@ -13,7 +13,7 @@ import java.util.function.BiConsumer;
  *
  * @hidden
  */
-@SuppressWarnings("exports")
+@SuppressWarnings({"exports", "InvalidBlockTag"}) // Error Prone does not know the tag.
 public final class InternalAccess {
 
   private InternalAccess() {}

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @hidden
  */
-@SuppressWarnings("exports")
+@SuppressWarnings({"exports", "InvalidBlockTag"}) // Error Prone does not know the tag.
 public final class InternalModel {
 
   /** Keeps deadlines far from overflowing the monotonic clock's nanoseconds. */

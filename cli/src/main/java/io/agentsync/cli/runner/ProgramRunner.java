@@ -30,7 +30,6 @@ public final class ProgramRunner implements ProgramCommand, AutoCloseable {
   private static final String NAME = "the job's program";
 
   private final Invocation call;
-  private final AgentSynchronizer synchronizer;
   private final List<String> command;
   private final boolean keepsStderr;
   private final OnChange changed;
@@ -55,7 +54,6 @@ public final class ProgramRunner implements ProgramCommand, AutoCloseable {
       Consumer<ReopenReport> onPrepared) {
     this.call = call;
     this.signal = new StopSignal(call.time());
-    this.synchronizer = synchronizer;
     this.command = command;
     this.keepsStderr = keepsStderr;
     this.changed = changed;

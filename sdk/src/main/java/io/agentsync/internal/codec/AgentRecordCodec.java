@@ -195,6 +195,7 @@ public final class AgentRecordCodec {
    * The records that every agent writes avoid the switch in {@link #writeRare}, because a JVM takes
    * several milliseconds to link it.
    */
+  @SuppressWarnings("IfChainToSwitch")
   private static void write(FieldWriter out, AgentRecord record) {
     if (record instanceof Head head) {
       head(out, head);

@@ -293,6 +293,7 @@ public final class SyncRecordCodec {
    * Writes a record. Too long to be inlined, so it is compiled only once. The records of a meeting
    * avoid the switch in {@link #writeRare}, because a JVM takes several milliseconds to link it.
    */
+  @SuppressWarnings("IfChainToSwitch")
   private static void write(FieldWriter out, SyncRecord record) {
     if (record instanceof Arrive it) {
       out.put("kind", "arrive").put("op", it.op()).put("generation", it.generation());

@@ -62,7 +62,6 @@ final class CommandMember extends SynchronizedAgent implements MemberListener {
   }
 
   private final Invocation call;
-  private final AgentSynchronizer synchronizer;
   private final Settings settings;
   private final Set<String> lostResults = new HashSet<>();
   private boolean waitsForName;
@@ -82,7 +81,6 @@ final class CommandMember extends SynchronizedAgent implements MemberListener {
   CommandMember(Invocation call, AgentSynchronizer synchronizer, String name, Settings settings) {
     super(name, synchronizer);
     this.call = call;
-    this.synchronizer = synchronizer;
     this.settings = settings;
   }
 
