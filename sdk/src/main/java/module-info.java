@@ -25,6 +25,8 @@ module io.agentsync {
       io.agentsync.cli;
   exports io.agentsync.internal.location to
       io.agentsync.cli;
+  exports io.agentsync.internal.origin to
+      io.agentsync.cli;
   exports io.agentsync.internal.rerun to
       io.agentsync.cli;
   exports io.agentsync.model.report to

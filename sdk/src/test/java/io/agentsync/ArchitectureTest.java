@@ -67,6 +67,7 @@ class ArchitectureTest {
   private static final String ENGINE = ROOT + "engine..";
   private static final String MACHINE = ROOT + "machine..";
   private static final String LOCATION = ROOT + "location..";
+  private static final String ORIGIN = ROOT + "origin..";
   private static final String[] PURE = {
     MODEL, STATE, SYNCPOINT, REGISTRY, DEADLOCK, DIAGNOSIS, HISTORY, JUDGE, ALERT
   };
@@ -449,7 +450,7 @@ class ArchitectureTest {
 
   private static DescribedPredicate<JavaAccess<?>> writesFiles() {
     return describe(
-        "anything of Files but reading a text or a link, or asking about the machine",
+        "anything of Files but reading a text, a link or an input, or asking about the machine",
         access ->
             access.getTargetOwner().isEquivalentTo(Files.class)
                 && !mayUse(access.getOriginOwner(), access.getTarget().getName()));
@@ -460,7 +461,11 @@ class ArchitectureTest {
     boolean findsOwner =
         user.getSimpleName().equals("ProcessOwner") && method.matches("createTempFile|delete");
     boolean asks = method.matches("newDirectoryStream|readAllBytes|exists|getOwner|getAttribute");
+    boolean readsInput =
+        method.matches(
+            "newInputStream|readAttributes|isRegularFile|isReadable|isExecutable|getFileStore");
     return method.matches("readString|readSymbolicLink")
+        || (in(ORIGIN).test(user) && readsInput)
         || (in(MACHINE).test(user) && (asks || findsOwner));
   }
 

@@ -209,7 +209,8 @@ class ArchitectureTest {
                               "io.agentsync.internal.command",
                               "io.agentsync.internal.delivery",
                               "io.agentsync.internal.location",
-                              "io.agentsync.internal.machine")
+                              "io.agentsync.internal.machine",
+                              "io.agentsync.internal.origin")
                           .or(type(StageRerun.class))
                           .or(type(Location.class)))));
 

@@ -3,6 +3,8 @@ package io.agentsync.cli.digest;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.agentsync.cli.invocation.ToolDirectory;
+import io.agentsync.internal.origin.FileStamp;
+import io.agentsync.internal.origin.Sha256;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;

@@ -1,5 +1,6 @@
 package io.agentsync.cli.digest;
 
+import io.agentsync.internal.origin.FileStamp;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.agentsync.cli.digest;
 
+import io.agentsync.internal.origin.FileStamp;
+import io.agentsync.internal.origin.Sha256;
 import io.agentsync.model.text.Phrases;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package io.agentsync.cli.digest;
 
 import io.agentsync.internal.machine.SecondJvm;
+import io.agentsync.internal.origin.Sha256;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;

@@ -9,6 +9,7 @@ import io.agentsync.internal.command.ResultReview.Decision;
 import io.agentsync.internal.command.ResultReview.Proceed;
 import io.agentsync.internal.command.ResultReview.Records;
 import io.agentsync.internal.command.ResultReview.Stored;
+import io.agentsync.internal.origin.JobWork;
 import io.agentsync.model.report.Origin;
 import io.agentsync.model.report.Origin.NamedFile;
 import io.agentsync.model.report.Origin.Place;

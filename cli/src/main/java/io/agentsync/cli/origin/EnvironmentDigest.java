@@ -2,9 +2,9 @@ package io.agentsync.cli.origin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.agentsync.cli.digest.Sha256;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.live.UserEnvironment;
+import io.agentsync.internal.origin.Sha256;
 import io.agentsync.model.text.Secrets;
 import java.nio.file.Path;
 import java.security.MessageDigest;

@@ -2,12 +2,13 @@ package io.agentsync.cli.origin;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.agentsync.cli.digest.WatchedFiles;
-import io.agentsync.cli.origin.JobWork.Author;
-import io.agentsync.cli.origin.JobWork.Order;
 import io.agentsync.cli.origin.Mention.AtPath;
 import io.agentsync.cli.origin.Mention.Form;
 import io.agentsync.internal.command.ResultReview.Stored;
+import io.agentsync.internal.origin.JobWork;
+import io.agentsync.internal.origin.JobWork.Author;
+import io.agentsync.internal.origin.JobWork.Order;
+import io.agentsync.internal.origin.WatchedFiles;
 import io.agentsync.model.report.Origin.Effect;
 import io.agentsync.model.report.Origin.NamedFile;
 import java.io.FileInputStream;

@@ -1,7 +1,7 @@
 package io.agentsync.cli.origin;
 
-import io.agentsync.cli.digest.Sha256;
 import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.internal.origin.Sha256;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;

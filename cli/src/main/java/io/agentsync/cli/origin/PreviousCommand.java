@@ -1,10 +1,11 @@
 package io.agentsync.cli.origin;
 
-import io.agentsync.cli.digest.Sha256;
 import io.agentsync.cli.origin.Mention.AtPath;
 import io.agentsync.internal.command.ResultReview.Adoption;
 import io.agentsync.internal.command.ResultReview.Former;
 import io.agentsync.internal.command.ResultReview.Records;
+import io.agentsync.internal.origin.JobWork;
+import io.agentsync.internal.origin.Sha256;
 import io.agentsync.model.report.Origin;
 import io.agentsync.model.report.Origin.Effect;
 import io.agentsync.model.report.Origin.NamedFile;

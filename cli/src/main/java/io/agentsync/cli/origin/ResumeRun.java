@@ -3,6 +3,7 @@ package io.agentsync.cli.origin;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.internal.origin.PathIds;
 import io.agentsync.model.text.Programs;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -92,7 +93,7 @@ public record ResumeRun(long id, Instant began, String secret, Optional<String> 
 
   /** Returns the working directory of this process, without links. */
   static String ownDirectory(Invocation call) {
-    return WorkNotes.real(call.directory()).toString();
+    return PathIds.real(call.directory()).toString();
   }
 
   private static List<String> texts(Map<String, String> facts, String name) {

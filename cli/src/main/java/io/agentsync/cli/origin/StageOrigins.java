@@ -7,6 +7,7 @@ import io.agentsync.cli.origin.FileReview.Verdict;
 import io.agentsync.cli.origin.Mention.AtPath;
 import io.agentsync.cli.origin.OnChange.Mode;
 import io.agentsync.internal.command.ResultReview;
+import io.agentsync.internal.origin.JobWork;
 import io.agentsync.model.report.CommandWork;
 import io.agentsync.model.report.Origin;
 import io.agentsync.model.report.Origin.NamedFile;
@@ -133,7 +134,7 @@ public final class StageOrigins implements ResultReview {
   }
 
   JobWork jobWork(Records records) {
-    return new JobWork(stage.id(), records, notes, versions.files);
+    return new JobWork(stage.id(), records.works(), records.job(), notes.ids, versions.files);
   }
 
   StopText stopText(Set<Integer> renewed) {
@@ -230,7 +231,7 @@ public final class StageOrigins implements ResultReview {
           if (all.get(i) instanceof AtPath at
               && !file.found().equals(file.left())
               && !Versions.isOfDirectory(file.left())) {
-            writes.add(notes.write(at.path(), file.effect(), file.left()));
+            writes.add(notes.ids.write(at.path(), file.effect(), file.left()));
           }
         }
       }

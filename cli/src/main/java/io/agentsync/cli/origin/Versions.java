@@ -2,15 +2,17 @@ package io.agentsync.cli.origin;
 
 import io.agentsync.cli.digest.DigestedFile;
 import io.agentsync.cli.digest.FileDigests;
-import io.agentsync.cli.digest.Sha256;
-import io.agentsync.cli.digest.WatchedFiles;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.origin.Mention.AtPath;
+import io.agentsync.internal.origin.Sha256;
+import io.agentsync.internal.origin.WatchedFiles;
 import io.agentsync.model.report.Origin.Effect;
 import io.agentsync.model.report.Origin.NamedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +47,26 @@ final class Versions {
   Versions(Invocation call, Function<Path, List<Path>> resultsIn) {
     this.call = call;
     this.resultsIn = resultsIn;
-    this.files = new WatchedFiles(call.cacheDirectory(), this::showProgress);
+    this.files = new WatchedFiles(this::digests);
+  }
+
+  private Map<Path, String> digests(List<Path> wanted, boolean awaited) {
+    List<Path> readable = new ArrayList<>(wanted);
+    Map<Path, String> found = new HashMap<>();
+    while (!readable.isEmpty()) {
+      FileDigests reading = new FileDigests(readable, call.cacheDirectory());
+      if (awaited) {
+        showProgress(reading);
+      }
+      try {
+        reading.read().forEach(it -> found.put(it.path(), it.digest()));
+        break;
+      } catch (FileDigests.Unreadable e) {
+        // The command reports that, if it needs the file.
+        readable.remove(e.position);
+      }
+    }
+    return found;
   }
 
   private void showProgress(FileDigests reading) {

@@ -2,6 +2,7 @@ package io.agentsync.cli.digest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.origin.FileStamp;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

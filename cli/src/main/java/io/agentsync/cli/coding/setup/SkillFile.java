@@ -1,6 +1,6 @@
 package io.agentsync.cli.coding.setup;
 
-import io.agentsync.cli.digest.Sha256;
+import io.agentsync.internal.origin.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

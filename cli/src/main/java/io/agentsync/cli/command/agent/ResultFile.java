@@ -1,12 +1,12 @@
 package io.agentsync.cli.command.agent;
 
-import io.agentsync.cli.digest.FileTimes;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputFile;
 import io.agentsync.cli.runner.CommandResult;
 import io.agentsync.cli.runner.Redelivery;
 import io.agentsync.cli.runner.TextSource;
+import io.agentsync.internal.origin.FileTimes;
 import io.agentsync.model.text.Text;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

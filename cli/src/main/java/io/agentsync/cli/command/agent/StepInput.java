@@ -1,6 +1,5 @@
 package io.agentsync.cli.command.agent;
 
-import io.agentsync.cli.digest.Sha256;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -8,6 +7,7 @@ import io.agentsync.cli.invocation.OutputFile;
 import io.agentsync.cli.invocation.TypedArguments;
 import io.agentsync.cli.runner.CommandRun;
 import io.agentsync.cli.runner.TemporaryFiles;
+import io.agentsync.internal.origin.Sha256;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,4 +1,4 @@
-package io.agentsync.cli.digest;
+package io.agentsync.internal.origin;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,16 +19,16 @@ import java.util.concurrent.locks.LockSupport;
  * the modification time, but not the change time. Only a write through {@code mmap} may leave both
  * as they are.
  */
-record FileStamp(long device, long inode, long size, Instant modified, Instant changed) {
+public record FileStamp(long device, long inode, long size, Instant modified, Instant changed) {
 
   /** Reading a smaller file costs about as much as remembering it. */
-  static final int SMALLEST = 64 * 1024;
+  public static final int SMALLEST = 64 * 1024;
 
   /**
    * The kernel's clock for files advances in ticks of up to 10 milliseconds, so a second write may
    * get the time of the first. Git calls such an entry racy.
    */
-  static final Duration RACY = Duration.ofMillis(100);
+  public static final Duration RACY = Duration.ofMillis(100);
 
   /** The local file systems that keep a real change time. */
   private static final Set<String> TRUSTED =
@@ -51,7 +51,7 @@ record FileStamp(long device, long inode, long size, Instant modified, Instant c
    * Returns a file's stamp, unless it has none to rely on. For a file that has just been written,
    * this waits until its stamp is no longer racy, which takes less time than reading it again.
    */
-  static Optional<FileStamp> of(Path file) {
+  public static Optional<FileStamp> of(Path file) {
     Instant now = Instant.now();
     FileStamp stamp = read(file).orElse(null);
     if (stamp != null && stamp.isRacyAt(now) && stamp.changed.isBefore(now.plus(RACY))) {
@@ -63,11 +63,11 @@ record FileStamp(long device, long inode, long size, Instant modified, Instant c
   }
 
   /** Returns whether the file has not been written since this stamp was taken. */
-  boolean stillDescribes(Path file) {
+  public boolean stillDescribes(Path file) {
     return read(file).equals(Optional.of(this));
   }
 
-  boolean isRacyAt(Instant now) {
+  public boolean isRacyAt(Instant now) {
     return !changed.plus(RACY).isBefore(now);
   }
 

@@ -1,9 +1,6 @@
-package io.agentsync.cli.origin;
+package io.agentsync.internal.origin;
 
-import io.agentsync.cli.digest.FileTimes;
-import io.agentsync.cli.digest.WatchedFiles;
-import io.agentsync.cli.origin.WorkNotes.PathId;
-import io.agentsync.internal.command.ResultReview.Records;
+import io.agentsync.internal.origin.PathIds.PathId;
 import io.agentsync.model.report.CommandWork;
 import io.agentsync.model.report.CommandWork.By;
 import io.agentsync.model.report.CommandWork.Write;
@@ -16,32 +13,33 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers who has changed a file, from the recorded work of a job's commands. The other stages are
+ * Answers who has changed a file, from the recorded work of a job's workers. The other stages are
  * read only when a question needs them.
  */
-final class JobWork {
+public final class JobWork {
 
   /** Where a stage is, compared with the one that is being reviewed. */
-  enum Order {
+  public enum Order {
     EARLIER,
     SAME,
     LATER
   }
 
   /** The stage that has made a change, and the work with which it has done so. */
-  record Author(Order order, CommandWork work) {
+  public record Author(Order order, CommandWork work) {
 
-    long at() {
+    public long at() {
       return work.to();
     }
   }
 
   /** One write by a worker. */
-  record Written(String worker, CommandWork work, Write write) {}
+  public record Written(String worker, CommandWork work, Write write) {}
 
   /** The work of one stage, by path. */
   private final class Writes {
@@ -68,7 +66,7 @@ final class JobWork {
       if (byPath.isEmpty()) {
         return Stream.empty();
       }
-      PathId id = notes.idOf(path);
+      PathId id = ids.idOf(path);
       return Stream.of(id.absolute(), id.relative()).flatMap(this::with);
     }
 
@@ -82,8 +80,9 @@ final class JobWork {
   }
 
   private final String stage;
-  private final Records records;
-  private final WorkNotes notes;
+  private final List<By> works;
+  private final Supplier<List<StageHistory>> job;
+  private final PathIds ids;
   private final WatchedFiles files;
   private final Map<Path, Optional<Author>> writers = new HashMap<>();
   private final Map<Path, Optional<Author>> running = new HashMap<>();
@@ -92,10 +91,22 @@ final class JobWork {
   private @Nullable List<StageHistory> histories;
   private @Nullable List<Writes> all;
 
-  JobWork(String stage, Records records, WorkNotes notes, WatchedFiles files) {
+  /**
+   * Prepares the questions of one stage.
+   *
+   * @param works what the workers of that stage have done
+   * @param job reads all stages of the job
+   */
+  public JobWork(
+      String stage,
+      List<By> works,
+      Supplier<List<StageHistory>> job,
+      PathIds ids,
+      WatchedFiles files) {
     this.stage = stage;
-    this.records = records;
-    this.notes = notes;
+    this.works = works;
+    this.job = job;
+    this.ids = ids;
     this.files = files;
   }
 
@@ -103,15 +114,15 @@ final class JobWork {
    * Returns the writes of this stage's commands to a file. The stage may run in several
    * directories, so a relative path counts only to find where the file was when a result was made.
    */
-  Stream<Written> ownWrites(Path file, List<String> workers) {
+  public Stream<Written> ownWrites(Path file, List<String> workers) {
     if (own == null) {
-      own = new Writes(Order.SAME, records.works());
+      own = new Writes(Order.SAME, works);
     }
     Writes writes = own;
     if (writes.byPath.isEmpty()) {
       return Stream.empty();
     }
-    PathId id = notes.idOf(file);
+    PathId id = ids.idOf(file);
     String earlier =
         writes.byPath.containsKey(id.absolute())
             ? id.absolute()
@@ -125,10 +136,10 @@ final class JobWork {
   }
 
   /** Returns when the command of a result ended; 0 if that was not recorded. */
-  long endOf(List<String> workers) {
+  public long endOf(List<String> workers) {
     if (ends == null) {
       Map<String, Long> found = new HashMap<>();
-      records.works().forEach(it -> found.put(it.worker(), it.work().to()));
+      works.forEach(it -> found.put(it.worker(), it.work().to()));
       ends = found;
     }
     long end = 0;
@@ -139,7 +150,7 @@ final class JobWork {
   }
 
   /** Returns the stage that has last left a file as it is now, or has saved it as a result. */
-  Optional<Author> writerOf(Path file) {
+  public Optional<Author> writerOf(Path file) {
     return writers.computeIfAbsent(
         file,
         any ->
@@ -153,14 +164,14 @@ final class JobWork {
   }
 
   private Stream<Written> savesOf(Writes writes, Path file) {
-    return Stream.iterate(WorkNotes.real(file).getParent(), it -> it != null, Path::getParent)
+    return Stream.iterate(PathIds.real(file).getParent(), it -> it != null, Path::getParent)
         .flatMap(writes::to)
         .filter(it -> wasModifiedDuring(it.work(), file));
   }
 
   /** Returns the stages that have saved results in a directory, once for each time. */
-  List<Author> fillersOf(Path directory) {
-    PathId id = notes.idOf(directory);
+  public List<Author> fillersOf(Path directory) {
+    PathId id = ids.idOf(directory);
     List<Author> here = writersOf(id.absolute());
     return here.isEmpty() ? writersOf(id.relative()) : here;
   }
@@ -170,7 +181,7 @@ final class JobWork {
   }
 
   /** Returns the stage whose command was running when a file was last modified. */
-  Optional<Author> runningAtChangeOf(Path file) {
+  public Optional<Author> runningAtChangeOf(Path file) {
     return running.computeIfAbsent(
         file,
         any ->
@@ -190,7 +201,7 @@ final class JobWork {
   }
 
   /** Returns whether a command of the job has failed after a time on the store's clock. */
-  boolean hasFailedSince(Instant time) {
+  public boolean hasFailedSince(Instant time) {
     return histories().stream()
         .anyMatch(it -> it.lastFailure().filter(at -> !at.isBefore(time)).isPresent());
   }
@@ -201,7 +212,7 @@ final class JobWork {
 
   private List<StageHistory> histories() {
     if (histories == null) {
-      histories = records.job().get();
+      histories = job.get();
     }
     return histories;
   }

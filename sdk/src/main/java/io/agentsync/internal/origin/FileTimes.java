@@ -1,6 +1,7 @@
-package io.agentsync.cli.digest;
+package io.agentsync.internal.origin;
 
 import java.io.IOException;
+import java.nio.file.ClosedFileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -42,8 +43,8 @@ public record FileTimes(Map<String, Object> attributes) {
   public static FileTimes ofRegular(Path file) {
     try {
       // Most words are not files, and an exception for each would be slow.
-      return file.toFile().isFile() ? of(file) : NONE;
-    } catch (IOException gone) {
+      return Files.isRegularFile(file) ? of(file) : NONE;
+    } catch (IOException | ClosedFileSystemException gone) {
       return NONE;
     }
   }

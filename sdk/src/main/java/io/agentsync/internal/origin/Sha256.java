@@ -1,10 +1,10 @@
-package io.agentsync.cli.digest;
+package io.agentsync.internal.origin;
 
-import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -41,15 +41,16 @@ public final class Sha256 {
     return shortened(HexFormat.of().formatHex(create().digest(bytes)));
   }
 
-  static String shortened(String digest) {
+  /** Returns the beginning of a digest, as the origins of results store it. */
+  public static String shortened(String digest) {
     return digest.substring(0, BRIEF);
   }
 
   /** Returns the digest of a file in hexadecimal, and adds what it reads to a count of bytes. */
-  static String of(Path file, AtomicLong progress) throws IOException {
+  public static String of(Path file, AtomicLong progress) throws IOException {
     MessageDigest sha = create();
     byte[] buffer = new byte[BUFFER];
-    try (InputStream in = new FileInputStream(file.toFile())) {
+    try (InputStream in = Files.newInputStream(file)) {
       long read = 0;
       for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
         sha.update(buffer, 0, count);

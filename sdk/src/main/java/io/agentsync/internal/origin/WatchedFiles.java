@@ -1,11 +1,10 @@
-package io.agentsync.cli.digest;
+package io.agentsync.internal.origin;
 
 import io.agentsync.model.report.Origin.Effect;
 import io.agentsync.model.report.Origin.NamedFile;
-import java.io.FileInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 
 /**
  * Follows the files that the commands of one stage name. A file is read once, and again only if its
@@ -24,6 +22,17 @@ import java.util.function.Consumer;
  * size and time stand for its contents. This class is thread-safe.
  */
 public final class WatchedFiles {
+
+  /** Computes the digests of files. */
+  public interface Digests {
+
+    /**
+     * Returns the SHA-256 of each file that can be read, in hexadecimal.
+     *
+     * @param awaited whether the whole stage is waiting for the reading, and not just one worker
+     */
+    Map<Path, String> of(List<Path> files, boolean awaited);
+  }
 
   /** How many bytes of one file are read again because it has changed. */
   private static final long ALLOWANCE = 4 << 20;
@@ -126,29 +135,22 @@ public final class WatchedFiles {
   }
 
   private final Map<Path, Watched> files = new ConcurrentHashMap<>();
-  private final Optional<Path> cacheDirectory;
-  private final Consumer<FileDigests> onReading;
+  private final Digests digests;
 
-  /**
-   * Begins without any file.
-   *
-   * @param onReading gets each reading of several files before it begins, to show its progress
-   */
-  public WatchedFiles(Optional<Path> cacheDirectory, Consumer<FileDigests> onReading) {
-    this.cacheDirectory = cacheDirectory;
-    this.onReading = onReading;
+  public WatchedFiles(Digests digests) {
+    this.digests = digests;
   }
 
   /** Reads the files that have not been seen yet, in one pass. */
   public void readNew(Collection<Path> wanted) {
-    read(wanted.stream().filter(it -> !files.containsKey(it)).toList(), onReading);
+    read(wanted.stream().filter(it -> !files.containsKey(it)).toList(), true);
   }
 
   /**
    * Reads the files whose present contents are not known, in one pass. No command may be running.
    */
   public void readAll(Collection<Path> wanted) {
-    read(wanted.stream().filter(it -> !isKnown(it)).toList(), onReading);
+    read(wanted.stream().filter(it -> !isKnown(it)).toList(), true);
   }
 
   private boolean isKnown(Path file) {
@@ -210,7 +212,7 @@ public final class WatchedFiles {
       return new Before(file, State.ABSENT, false);
     }
     if (!files.containsKey(file)) {
-      read(List.of(file), any -> {});
+      read(List.of(file), false);
     }
     Watched known = watched(file);
     synchronized (known) {
@@ -252,10 +254,11 @@ public final class WatchedFiles {
   private static String edgesOf(Path file, long size) {
     int length = (int) Math.min(EDGE, size);
     byte[] edges = new byte[2 * length];
-    try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
-      in.readFully(edges, 0, length);
-      in.seek(size - length);
-      in.readFully(edges, length, length);
+    try (InputStream start = Files.newInputStream(file);
+        InputStream end = Files.newInputStream(file)) {
+      end.skipNBytes(size - length);
+      new DataInputStream(start).readFully(edges, 0, length);
+      new DataInputStream(end).readFully(edges, length, length);
       return Sha256.inBrief(edges);
     } catch (IOException e) {
       return NamedFile.UNKNOWN;
@@ -268,7 +271,7 @@ public final class WatchedFiles {
 
   private static String digestOfStart(Path file, long bytes) {
     // Unlike a channel, this stream is not closed by an interrupt.
-    try (InputStream in = new FileInputStream(file.toFile())) {
+    try (InputStream in = Files.newInputStream(file)) {
       return Sha256.inBrief(in.readNBytes((int) bytes));
     } catch (IOException e) {
       return NamedFile.UNKNOWN;
@@ -278,7 +281,7 @@ public final class WatchedFiles {
   /**
    * The times come first, so a write during the reading makes them outdated, and not the digest.
    */
-  private void read(List<Path> some, Consumer<FileDigests> observer) {
+  private void read(List<Path> some, boolean awaited) {
     Map<Path, State> states = new LinkedHashMap<>();
     List<Path> readable = new ArrayList<>();
     for (Path file : some) {
@@ -290,21 +293,11 @@ public final class WatchedFiles {
         readable.add(file);
       }
     }
-    while (!readable.isEmpty()) {
-      FileDigests digests = new FileDigests(readable, cacheDirectory);
-      observer.accept(digests);
-      try {
-        for (DigestedFile each : digests.read()) {
-          states.computeIfPresent(
-              each.path(),
-              (any, it) -> new State(it.times(), Sha256.shortened(each.digest()), it.edges()));
-        }
-        break;
-      } catch (FileDigests.Unreadable e) {
-        // The command reports that, if it needs the file.
-        readable.remove(e.position);
-      }
-    }
+    digests
+        .of(readable, awaited)
+        .forEach((file, digest) ->
+            states.computeIfPresent(
+                file, (any, it) -> new State(it.times(), Sha256.shortened(digest), it.edges())));
     states.forEach((file, state) -> {
       Watched known = files.computeIfAbsent(file, any -> new Watched(state, true));
       synchronized (known) {
