@@ -41,7 +41,7 @@ record FanOutAgents(ScopeContext context, String gatherId, int threads) {
         registerPortion(workers, leases);
         // The lease is withdrawn if the synchronizer has been closed or the JVM is exiting.
       } while (leases.size() <= workers.size()
-          && leases.get(leases.size() - 1).isRegistered()
+          && leases.getLast().isRegistered()
           && !stopping.getAsBoolean());
       return leases;
     } catch (RuntimeException | Error e) {

@@ -249,9 +249,9 @@ final class FanOutTeam implements Need {
   /** Captures the context of this thread for a worker's run, including its delivery and its log. */
   private Runnable inCallersContext(FanOutWorker worker, Runnable run) {
     Runnable decorated = ResumedJobs.carriedInto(run);
-    for (int i = decorators.size() - 1; i >= 0; i--) {
+    for (UnaryOperator<Runnable> decorator : decorators.reversed()) {
       decorated =
-          InternalModel.require("result of a worker decorator", decorators.get(i).apply(decorated));
+          InternalModel.require("result of a worker decorator", decorator.apply(decorated));
     }
     Runnable outermost = decorated;
     return LogContext.ofThisThread().around(() -> runDecorated(worker, outermost));

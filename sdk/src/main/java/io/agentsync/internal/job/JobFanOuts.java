@@ -1,5 +1,7 @@
 package io.agentsync.internal.job;
 
+import io.agentsync.internal.agent.JoinedAgent;
+import org.jspecify.annotations.Nullable;
 import io.agentsync.internal.agent.Deliveries;
 import io.agentsync.internal.agent.Failures;
 import io.agentsync.internal.command.CommandFailure;
@@ -50,24 +52,30 @@ public final class JobFanOuts {
     this.steps = new RepeatedSteps(context);
   }
 
-  /** Lets the fan-outs that begin from now on replace attempts that had other inputs (JOB-10). */
-  ResumedJobs.Entered resumed(ProgramRun run) {
+  /** Runs a program, whose fan-outs replace attempts that had other inputs (JOB-10). */
+  @SuppressWarnings("unchecked") // A scoped call can declare only one of the block's exceptions.
+  <T extends @Nullable Object, E extends Exception> T resumed(
+      ProgramRun run, JoinedAgent.Block<T, E> block, JoinedAgent me) throws E, InterruptedException {
     CauseListeners causes = context.session().causeListeners();
-    ResumedJobs.Entered entered = ResumedJobs.enter(context);
     // The block replays what an earlier call has collected.
     attempts.forgetAll();
     steps.forgetAll();
     resumed = true;
     context.programBegan(run);
     causes.expectReplays(context.scope(), true);
-    return () -> {
+    try {
+      return ResumedJobs.inside(context).call(() -> block.call(me));
+    } catch (InterruptedException e) {
+      throw e;
+    } catch (Exception e) {
+      throw (E) e;
+    } finally {
       causes.expectReplays(context.scope(), false);
       context.programEnded(run);
       resumed = false;
       steps.forgetAll();
-      entered.close();
       context.handle().letGoOfResults();
-    };
+    }
   }
 
   /** Returns whether any thread is inside {@code resume} on this object. */

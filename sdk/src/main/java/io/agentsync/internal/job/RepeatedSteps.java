@@ -1,5 +1,6 @@
 package io.agentsync.internal.job;
 
+import java.util.List;
 import io.agentsync.internal.diagnosis.text.GatherWarnings;
 import io.agentsync.internal.rerun.ProgramRun;
 import io.agentsync.internal.rerun.StoredWorkers;
@@ -68,7 +69,8 @@ final class RepeatedSteps {
   }
 
   private Optional<Instant> scriptBegan() {
-    return context.enclosingResumes().stream().reduce((outer, inner) -> inner);
+    List<Instant> enclosing = context.enclosingResumes();
+    return enclosing.isEmpty() ? Optional.empty() : Optional.of(enclosing.getLast());
   }
 
   void succeeded(String worker) {

@@ -254,10 +254,7 @@ public final class ResumedRun<T extends @Nullable Object, E extends Exception> {
       job.requireNotCanceled("resumed");
       kind.prepared(context, resuming.resume(run.keepsPartial, kind.onlyGather(), run.leftovers));
     }
-    T result;
-    try (var _ = fanOuts.resumed(run)) {
-      result = block.call(me);
-    }
+    T result = fanOuts.resumed(run, block, me);
     if (me.isRegistered()) {
       kind.returned(run, handle, holder.equals(Programs.AGENT));
     }

@@ -183,18 +183,15 @@ public final class StageGate {
 
   private static Optional<How> revisionOf(
       int input, StoredOrigins.Result result, Decision decision, Optional<String> command) {
-    if (decision instanceof Stop stop) {
-      return stop.doubted().contains(input) ? Optional.of(How.HOLD) : Optional.empty();
-    }
-    if (((Proceed) decision).repeated().contains(input)) {
-      if (!result.isOfOtherThan(command)) {
-        return Optional.of(How.DROP);
-      }
+    return switch (decision) {
+      case Stop stop -> stop.doubted().contains(input) ? Optional.of(How.HOLD) : Optional.empty();
+      // Also if the cause of an earlier stop has gone away, as after an edit that was undone.
+      case Proceed proceed when !proceed.repeated().contains(input) ->
+          result.held() ? Optional.of(How.KEEP) : Optional.empty();
+      case Proceed _ when !result.isOfOtherThan(command) -> Optional.of(How.DROP);
       // If the new command fails, the script may fall back on the one that has made this result.
-      return result.held() ? Optional.empty() : Optional.of(How.HOLD);
-    }
-    // Also if the cause of an earlier stop has gone away, as after an edit that was undone.
-    return result.held() ? Optional.of(How.KEEP) : Optional.empty();
+      case Proceed _ -> result.held() ? Optional.empty() : Optional.of(How.HOLD);
+    };
   }
 
   /** Returns false if the attempt has ended first. */

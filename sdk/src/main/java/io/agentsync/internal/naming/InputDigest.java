@@ -130,7 +130,7 @@ public final class InputDigest {
       stack.add(top);
       try {
         while (top.next == 0) {
-          Frame frame = stack.get(stack.size() - 1);
+          Frame frame = stack.getLast();
           if (frame.next < frame.node.parts.size()) {
             readNextPart(frame);
           } else {
@@ -198,8 +198,8 @@ public final class InputDigest {
           known.remove(object);
         }
       }
-      stack.remove(stack.size() - 1);
-      resolve(stack.get(stack.size() - 1), frame.source, result);
+      stack.removeLast();
+      resolve(stack.getLast(), frame.source, result);
     }
 
     private static void resolve(Frame frame, Value value, Object result) {
@@ -227,7 +227,7 @@ public final class InputDigest {
               ? String.join(".", fields)
               : String.join(".", fields.subList(0, MOST_FIELDS_SHOWN - 1))
                   + "..."
-                  + fields.get(fields.size() - 1);
+                  + fields.getLast();
       return "A value in its field \"%s\"".formatted(path);
     }
   }

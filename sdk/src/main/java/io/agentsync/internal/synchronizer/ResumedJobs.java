@@ -22,19 +22,13 @@ public final class ResumedJobs {
     }
   }
 
-  /** Gives the thread its earlier jobs back. */
-  public interface Entered extends AutoCloseable {
-    @Override
-    void close();
-  }
-
-  private static final ThreadLocal<Set<Job>> CURRENT = ThreadLocal.withInitial(Set::of);
+  private static final ScopedValue<Set<Job>> CURRENT = ScopedValue.newInstance();
 
   private ResumedJobs() {}
 
   /** Returns whether this thread is working for the job of a context; false if it has none. */
   public static boolean isOnThisThread(ScopeContext context) {
-    return context.scope().isJob() && CURRENT.get().contains(Job.of(context));
+    return context.scope().isJob() && current().contains(Job.of(context));
   }
 
   /** Returns whether this thread or its whole process runs under {@code resume}. */
@@ -65,25 +59,20 @@ public final class ResumedJobs {
     return context.time().now().wall().truncatedTo(ChronoUnit.MILLIS);
   }
 
-  public static Entered enter(ScopeContext context) {
-    Set<Job> jobs = new HashSet<>(CURRENT.get());
+  /** Returns the binding under which a thread also works for the job of a context. */
+  public static ScopedValue.Carrier inside(ScopeContext context) {
+    Set<Job> jobs = new HashSet<>(current());
     jobs.add(Job.of(context));
-    return set(jobs);
+    return ScopedValue.where(CURRENT, jobs);
   }
 
   /** Returns a task that works for the same jobs as this thread does. */
   public static Runnable carriedInto(Runnable task) {
-    Set<Job> jobs = CURRENT.get();
-    return () -> {
-      try (var _ = set(jobs)) {
-        task.run();
-      }
-    };
+    Set<Job> jobs = current();
+    return () -> ScopedValue.where(CURRENT, jobs).run(task);
   }
 
-  private static Entered set(Set<Job> jobs) {
-    Set<Job> before = CURRENT.get();
-    CURRENT.set(jobs);
-    return before.isEmpty() ? CURRENT::remove : () -> CURRENT.set(before);
+  private static Set<Job> current() {
+    return CURRENT.orElse(Set.of());
   }
 }
