@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Restarts.</b> Each result is stored as soon as its worker returns. If the same fan-out is
  * run again in the same job, after a crash or after {@link SyncJob#reopen()}, only the inputs
- * without a result are worked on. Inputs are recognized by their contents; see {@link #keyedBy}.
+ * without a result are worked on, and those whose results no longer fit the type. Inputs are recognized by their contents; see {@link #keyedBy}.
  *
  * <p><b>Stopping.</b> The workers are stopped when the gather ends, the job is canceled or closed,
  * or the lead gives up: its thread is interrupted, its future is canceled or its callback throws.

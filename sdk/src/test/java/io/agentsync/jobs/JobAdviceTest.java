@@ -158,17 +158,6 @@ class JobAdviceTest extends SyncJobTestBase {
   }
 
   @Test
-  void aFanOutWithUnreadableResultsNamesResume() throws Exception {
-    fanOut(this::echo).await();
-
-    try (SyncJob again = sync.job("j")) {
-      assertThatThrownBy(again.fanOut("g", ABC, Integer.class, (me, input) -> 1)::await)
-          .hasMessageContaining(
-              "cannot be read, run the job again with the same ID, inside job.resume");
-    }
-  }
-
-  @Test
   void aResultThatWasCarriedOverIsNoWarningForItsWorker() throws Exception {
     reopenFindingsAfterTheSummary();
     List<String> notes = new ArrayList<>();

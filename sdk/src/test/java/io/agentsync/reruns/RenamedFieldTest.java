@@ -2,6 +2,8 @@ package io.agentsync.reruns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.FanOut;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.agentsync.AgentSynchronizer;
@@ -81,8 +83,7 @@ class RenamedFieldTest {
     RESULT,
     CONVERSION,
     EXCEPTION,
-    LEAD,
-    FAN_OUT;
+    LEAD;
 
     /** Only the last of many results is an old one. */
     Gathered<Review> read(Mapper mapper) throws InterruptedException {
@@ -98,7 +99,6 @@ class RenamedFieldTest {
           case CONVERSION -> stored.as(ResultType.of(Review.class));
           case EXCEPTION -> new GatherFailedException(stored, "").gathered(Review.class);
           case LEAD -> gathers.gather("g", "lead", Review.class).from(stored.workers()).await();
-          case FAN_OUT -> later.fanOut("g", inputs, Review.class, (me, it) -> null).await();
         };
       }
     }
@@ -192,6 +192,79 @@ class RenamedFieldTest {
             .list()
             .get(0);
       }
+    }
+  }
+
+  private static final Review REPEATED = new Review("repeated", 2);
+
+  /** Runs a fan-out outside {@code resume}, as a new start of the program would. */
+  private static <T> Gathered<T> fanOut(
+      AgentSynchronizer sync, List<Integer> inputs, Class<T> type, FanOut.Worker<Integer, T> work)
+      throws InterruptedException {
+    try (SyncJob job = sync.job("j")) {
+      return job.fanOut("g", inputs, type, work).awaitOutcome();
+    }
+  }
+
+  private static Gathered<Review> afterRename(AgentSynchronizer sync, List<Integer> inputs)
+      throws InterruptedException {
+    fanOut(sync, List.of(1, 2), Object.class, (me, it) -> it == 2 ? OLD : NEW);
+    return fanOut(sync, inputs, Review.class, (me, it) -> REPEATED);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"BUILT_IN", "OWN"})
+  void job10_aFanOutOutsideResumeRepeatsOnlyTheOldResult(Mapper mapper) throws Exception {
+    try (AgentSynchronizer sync = mapper.open()) {
+      assertThat(afterRename(sync, List.of(1, 2)).list())
+          .containsExactly(new Review("new", 1), REPEATED);
+    }
+  }
+
+  @Test
+  void job10_theRepeatedResultIsReplayed() throws Exception {
+    try (AgentSynchronizer sync = Mapper.BUILT_IN.open()) {
+      afterRename(sync, List.of(1, 2));
+
+      assertThat(fanOut(sync, List.of(1, 2), Review.class, (me, it) -> null).value(1))
+          .contains(REPEATED);
+    }
+  }
+
+  @Test
+  void job10_afterARollbackTheOldResultIsUsedAgain() throws Exception {
+    record Old(String text, int score) {}
+    try (AgentSynchronizer sync = Mapper.BUILT_IN.open()) {
+      fanOut(sync, List.of(1), Object.class, (me, it) -> OLD);
+      fanOut(sync, List.of(1), Review.class, (me, it) -> REPEATED);
+
+      assertThat(fanOut(sync, List.of(1), Old.class, (me, it) -> null).list())
+          .containsExactly(new Old("old", 1));
+    }
+  }
+
+  @Test
+  void job10_aResultThatCannotBeReadIsRepeatedOutsideResume() throws Exception {
+    try (AgentSynchronizer sync = Mapper.BUILT_IN.open()) {
+      fanOut(sync, List.of(1), String.class, (me, it) -> "one");
+
+      assertThat(fanOut(sync, List.of(1), Integer.class, (me, it) -> it).list()).containsExactly(1);
+    }
+  }
+
+  @Test
+  void otherInputsAreStillRefusedOutsideResume() throws Exception {
+    try (AgentSynchronizer sync = Mapper.BUILT_IN.open()) {
+      assertThat(afterRename(sync, List.of(2, 3)).result().outcome())
+          .isEqualTo(SyncOutcome.MISMATCH);
+    }
+  }
+
+  @Test
+  void aFanOutWhoseMapperOmitsNullsIsOnlyWarned() throws Exception {
+    try (AgentSynchronizer sync = Mapper.WITHOUT_NULLS.open()) {
+      assertThat(afterRename(sync, List.of(1, 2)).warnings())
+          .anyMatch(it -> it.contains("\"verdict\""));
     }
   }
 

@@ -162,7 +162,8 @@ class LargeResultsTest {
     damageSecondBook(damage);
 
     try (SyncJob job = sync.job("j")) {
-      Gathered<String> found = fanOut(job, 3, LargeResultsTest::book).awaitOutcome();
+      Gathered<String> found =
+          job.synchronizer().gathers().result("g", String.class).orElseThrow();
 
       assertThat(found.success()).isFalse();
       WorkerFailure failure = found.failure(1).orElseThrow();

@@ -276,11 +276,6 @@ final class FanOutLead<T> implements GatherOwner {
   }
 
   @Override
-  public Optional<String> afterUnreadableResults() {
-    return Optional.of(FanOutText.UNREADABLE);
-  }
-
-  @Override
   public Optional<String> warning(GatherSnapshot gather) {
     return replaces ? Optional.empty() : FanOutText.unusedResults(gather);
   }

@@ -210,14 +210,14 @@ public final class FanOutRunner<T> {
     List<StoredNames.Input> named = passedInputs == null ? identified(replaces) : passedInputs;
     ScopeContext context = job.context;
     JobResuming resuming = context.job().resuming();
-    Optional<StoredWorkers> found = resuming.workers(gatherId);
-    StoredWorkers stored = found.orElse(StoredWorkers.NONE);
     ResultWriter writer =
         context
             .resultWriter()
             .allowingLarge(new ResultValues(context.store(), context.scope()).areOffered());
     ResultCheck results = new ResultCheck(context.scope().inLog(gatherId), type, writer, kind);
-    Matched matched = match(named, stored, writer, results, replaces);
+    Lineup lineup = lineup(named, writer, replaces);
+    StoredWorkers stored = lineup.stored();
+    Matched matched = match(lineup, results);
     Map<String, FanOutWork.Task> tasks = matched.tasks();
     if (stored.isFullWith(tasks.keySet())) {
       results.noteFull();
@@ -246,9 +246,9 @@ public final class FanOutRunner<T> {
     options.forEach(option -> option.accept(lead.gatherLead));
 
     // A nested fan-out with its parent's ID would wait for itself, so it gets the usual conflict.
-    if (replaces && !tasks.isEmpty() && !job.isRunning(gatherId)) {
+    if (lineup.replaces() && !tasks.isEmpty() && !job.isRunning(gatherId)) {
       resuming.prepareForLead(gatherId, lead.gatherLead.plan());
-    } else if (found.isEmpty()) {
+    } else if (!lineup.exists()) {
       lead.foundNoGather();
     }
     if (callback.isPresent()) {
@@ -279,29 +279,51 @@ public final class FanOutRunner<T> {
     return named;
   }
 
-  private record Matched(Map<String, FanOutWork.Task> tasks, WorkerLabels labels) {}
-
   /**
-   * Returns the work by worker, under the names that the gather already has for these inputs.
+   * The worker for each input, under the name that the gather already has for it.
    *
-   * @param replaces whether changed inputs and unreadable results get a new attempt
+   * @param exists whether there is a gather
+   * @param admitted whether the gather takes these inputs
+   * @param replaces whether these workers get a new attempt if the newest one has others
    */
-  private Matched match(
-      List<StoredNames.Input> named,
+  private record Lineup(
+      boolean exists,
       StoredWorkers stored,
-      ResultWriter writer,
-      ResultCheck check,
-      boolean replaces)
-      throws InterruptedException {
+      ReusableResults results,
+      List<StoredNames.Worker> workers,
+      boolean admitted,
+      boolean replaces) {}
+
+  /** A result that does not fit its type gets a successor, unless the call is refused anyway. */
+  private Lineup lineup(List<StoredNames.Input> named, ResultWriter writer, boolean followsInputs) {
+    Optional<StoredWorkers> found = job.context.job().resuming().workers(gatherId);
+    StoredWorkers stored = found.orElse(StoredWorkers.NONE);
     ReusableResults results =
         new ReusableResults(job.context.scope().inLog(gatherId), type, writer, stored.results());
     StoredNames names =
         new StoredNames(gatherId, stored.planned(), stored.results().keySet(), results::contains);
+    List<StoredNames.Worker> workers = names.workersFor(named, true);
+    boolean samePlan =
+        stored.planned().isEmpty()
+            || stored.planned().equals(Set.copyOf(workers.stream().map(it -> it.name()).toList()));
+    if (followsInputs || samePlan) {
+      return new Lineup(found.isPresent(), stored, results, workers, true, followsInputs);
+    }
+    return names.hasInputsOf(workers)
+        ? new Lineup(true, stored, results, workers, true, true)
+        : new Lineup(true, stored, results, names.workersFor(named, false), false, false);
+  }
 
+  private record Matched(Map<String, FanOutWork.Task> tasks, WorkerLabels labels) {}
+
+  /** Returns the work by worker. */
+  private Matched match(Lineup lineup, ResultCheck check) throws InterruptedException {
+    StoredWorkers stored = lineup.stored();
+    ReusableResults results = lineup.results();
     Map<String, FanOutWork.Task> tasks = new LinkedHashMap<>();
     Map<String, String> repeated = new LinkedHashMap<>();
     Set<String> copied = new HashSet<>();
-    for (StoredNames.Worker each : names.workersFor(named, replaces)) {
+    for (StoredNames.Worker each : lineup.workers()) {
       int index = tasks.size();
       FanOutWork.Block block =
           me -> {
@@ -333,7 +355,7 @@ public final class FanOutRunner<T> {
     boolean retried = kind.prepareRepeat(gatherId, tasks.keySet(), stored);
     boolean keepsPartial = job.context.keepsPartial();
     Optional<StageRerun> rerun =
-        retried || (replaces ? !stored.hasEndedFor(tasks.keySet()) : stored.planned().isEmpty())
+        retried || (lineup.replaces() ? !stored.hasEndedFor(tasks.keySet()) : stored.planned().isEmpty())
             ? stored.rerun(gatherId, tasks.keySet(), copied, repeated.keySet(), keepsPartial)
             : Optional.empty();
     kind.begins(tasks.keySet(), labels, stored, rerun);

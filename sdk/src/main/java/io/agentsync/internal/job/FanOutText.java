@@ -17,9 +17,6 @@ final class FanOutText {
   private static final String UNRECOGNIZABLE =
       "cannot be recognized in another run, so its work would be repeated every time.";
 
-  static final String UNREADABLE =
-      "To repeat only the workers whose stored results cannot be read, run the job again with the same ID, inside job.resume(...).";
-
   private FanOutText() {}
 
   static String mismatch(GatherSnapshot gather, Set<String> workers) {

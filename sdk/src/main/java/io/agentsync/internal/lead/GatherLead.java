@@ -367,7 +367,7 @@ public final class GatherLead<T> {
     Gathered<T> gathered = gathered(result, outcomes, warnings);
     if (gathered.failures().values().stream()
         .anyMatch(it -> it.kind() == WorkerFailure.Kind.UNREADABLE)) {
-      owner.afterUnreadableResults().or(() -> afterLostResults(result)).ifPresent(warnings::add);
+      afterLostResults(result).ifPresent(warnings::add);
       gathered = gathered(result, outcomes, warnings);
     }
     return handOver(gathered);

@@ -70,11 +70,6 @@ public interface GatherOwner {
     return isFanOut();
   }
 
-  /** Says how to replace stored results that cannot be read, if there is a way. */
-  default Optional<String> afterUnreadableResults() {
-    return Optional.empty();
-  }
-
   /** Returns a warning about an outcome that only the owner can give. */
   default Optional<String> warning(GatherSnapshot gather) {
     return Optional.empty();

@@ -1,5 +1,6 @@
 package io.agentsync.internal.naming;
 
+import java.util.Collection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -189,6 +190,27 @@ public final class StoredNames {
       }
     }
     return found;
+  }
+
+  /** Returns whether the newest attempt was planned for the same inputs as these workers. */
+  public boolean hasInputsOf(List<Worker> workers) {
+    Map<String, String> predecessors = new HashMap<>();
+    succeeded.forEach(it -> predecessors.put(WorkerNames.successorId(it), WorkerNames.idIn(it)));
+    return firstIds(workers.stream().map(Worker::name).toList(), predecessors)
+        .equals(firstIds(planned.values(), predecessors));
+  }
+
+  /** Returns the IDs that the inputs of some workers had before any result was replaced. */
+  private static Set<String> firstIds(Collection<String> workers, Map<String, String> predecessors) {
+    Set<String> ids = new HashSet<>();
+    for (String worker : workers) {
+      String id = WorkerNames.idIn(worker);
+      while (predecessors.containsKey(id)) {
+        id = predecessors.get(id);
+      }
+      ids.add(id);
+    }
+    return ids;
   }
 
   /** A name that has an unusable result can never get another. */
