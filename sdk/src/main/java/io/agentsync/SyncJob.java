@@ -167,6 +167,11 @@ public final class SyncJob implements AutoCloseable {
    * the next {@link #resume} gives it a new attempt, and so does the next call inside the same one,
    * so a retry policy works around a step.
    *
+   * <p>In one run of {@code resume}, a step that has returned refuses a second call with the same
+   * input, which would only get the first call's result. In a loop, put the round into the ID. A
+   * retry may replay the step after any stage has failed, and after {@link #redo} or {@link
+   * #reopen()}.
+   *
    * @param stepId names the step, which is a {@link FanOut} with one input
    * @param input everything that the result depends on; it is compared by its contents
    * @param type the class of the result, which is stored as JSON. If that would lose a field or a
@@ -176,7 +181,7 @@ public final class SyncJob implements AutoCloseable {
    * @throws io.agentsync.model.GatherFailedException if the work has failed or timed out, or the
    *     job is canceled
    * @throws InvalidRequestException if the input cannot be compared, as with a lambda or a
-   *     connection
+   *     connection, or if this run of {@code resume} has already received the result
    */
   public <I extends @Nullable Object, T> T step(
       String stepId,
@@ -297,6 +302,7 @@ public final class SyncJob implements AutoCloseable {
   public void reopen() {
     if (!begun || admin().exists()) {
       admin().reopen(Optional.empty(), false);
+      fanOuts.noteSetback();
     }
   }
 
@@ -307,6 +313,7 @@ public final class SyncJob implements AutoCloseable {
    */
   public void reopen(String gatherId) {
     admin().reopen(Optional.of(Names.require("gather ID", gatherId)), false);
+    fanOuts.noteSetback();
   }
 
   /**
@@ -329,6 +336,7 @@ public final class SyncJob implements AutoCloseable {
     if (refusal != null) {
       throw new InvalidRequestException(refusal.message());
     }
+    fanOuts.noteSetback();
   }
 
   /**

@@ -101,10 +101,8 @@ sealed interface FanOutKind {
     }
   }
 
-  /**
-   * A step, which follows its input even outside {@code resume}, and replays any number of times.
-   */
-  record Step(JobFanOuts job) implements FanOutKind {
+  /** One call of a step, which follows its input even outside {@code resume}. */
+  record Step(JobFanOuts job, RepeatedSteps.Mark began) implements FanOutKind {
     @Override
     public void begins(
         Set<String> workers,
@@ -128,7 +126,7 @@ sealed interface FanOutKind {
     public boolean prepareRepeat(String id, Set<String> workers, StoredWorkers stored)
         throws InterruptedException {
       job.attempts.forget(id);
-      return job.steps.prepare(id, workers, stored);
+      return job.steps.prepare(id, began, workers, stored);
     }
   }
 

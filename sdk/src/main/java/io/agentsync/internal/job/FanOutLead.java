@@ -153,6 +153,7 @@ final class FanOutLead<T> implements GatherOwner {
   }
 
   private void giveUp(Throwable failure) {
+    job.noteFailure(failure);
     if (outcome != null) {
       outcome.completeExceptionally(failure);
     }
@@ -252,6 +253,9 @@ final class FanOutLead<T> implements GatherOwner {
 
   @Override
   public void collected(SyncResult result) {
+    if (!result.success()) {
+      job.noteSetback();
+    }
     toCaller(() -> job.attempts.add(result));
   }
 

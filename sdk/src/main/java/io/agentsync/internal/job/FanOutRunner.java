@@ -92,12 +92,13 @@ public final class FanOutRunner<T> {
       Duration timeout,
       Work worker)
       throws InterruptedException {
+    RepeatedSteps.Mark began = job.steps.now();
     FanOutRunner<T> step =
         new FanOutRunner<>(
-            job, new FanOutKind.Step(job), stepId, Collections.singletonList(input), type, worker);
+            job, new FanOutKind.Step(job, began), stepId, Collections.singletonList(input), type, worker);
     step.within(timeout);
     Gathered<T> gathered = step.await();
-    job.steps.succeeded(gathered.workers().get(0));
+    job.steps.succeeded(gathered.workers().getFirst(), began);
     return gathered;
   }
 
@@ -193,9 +194,14 @@ public final class FanOutRunner<T> {
 
   private FanOutLead<T> lead() throws InterruptedException {
     job.requireOpen();
-    FanOutLead<T> lead = polled == null ? newLead() : polled;
-    polled = null;
-    return lead;
+    try {
+      FanOutLead<T> lead = polled == null ? newLead() : polled;
+      polled = null;
+      return lead;
+    } catch (RuntimeException | InterruptedException e) {
+      job.noteFailure(e);
+      throw e;
+    }
   }
 
   /** Shows a batch's stored results to its gate, which may take some away before the next wait. */

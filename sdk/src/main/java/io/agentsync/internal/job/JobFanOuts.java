@@ -1,5 +1,6 @@
 package io.agentsync.internal.job;
 
+import io.agentsync.model.InvalidRequestException;
 import io.agentsync.internal.agent.JoinedAgent;
 import org.jspecify.annotations.Nullable;
 import io.agentsync.internal.agent.Deliveries;
@@ -75,6 +76,18 @@ public final class JobFanOuts {
       resumed = false;
       steps.forgetAll();
       context.handle().letGoOfResults();
+    }
+  }
+
+  /** Notes a failure or a repair, after which the program may call its steps again (JOB-10). */
+  public void noteSetback() {
+    steps.noteSetback();
+  }
+
+  /** Notes that a stage has thrown. A call that was refused has not failed. */
+  void noteFailure(Throwable thrown) {
+    if (!(thrown instanceof InvalidRequestException)) {
+      noteSetback();
     }
   }
 

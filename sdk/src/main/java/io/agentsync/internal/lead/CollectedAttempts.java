@@ -58,13 +58,19 @@ public final class CollectedAttempts {
     if (same != null) {
       String retry =
           same.failures().isEmpty()
-              ? " To replace results, call redo first."
-              : " To repeat only the workers without a result, call reopen(\"%s\") on the job first."
+              ? "To replace results, call redo first."
+              : "To repeat only the workers without a result, call reopen(\"%s\") on the job first."
                   .formatted(gatherId);
-      throw new InvalidRequestException(
-          "This lead has already collected \"%1$s\" in job %2$s, and would get the same results again. For another round, put the round into the ID, as in \"%1$s-2\".%3$s"
-              .formatted(gatherId, context.scope().id(), retry));
+      throw secondRound(context, gatherId, retry);
     }
+  }
+
+  /** Returns the refusal of a call that would only get the results of an earlier one. */
+  public static InvalidRequestException secondRound(
+      ScopeContext context, String gatherId, String advice) {
+    return new InvalidRequestException(
+        "This lead has already collected \"%1$s\" in job %2$s, and would get the same results again. For another round, put the round into the ID, as in \"%1$s-2\". %3$s"
+            .formatted(gatherId, context.scope().id(), advice));
   }
 
   public void forgetAll() {

@@ -42,6 +42,8 @@ public final class ProgramRun {
   /** The waits whose last outcome is a failure that was not replayed from another run. */
   private final Set<JournalName> failedHere = new HashSet<>();
 
+  private long failures;
+
   public ProgramRun(Scope job, Instant began, boolean keepsPartial) {
     this.began = began;
     this.job = job;
@@ -61,6 +63,7 @@ public final class ProgramRun {
     used.add(name);
     Wait wait = new Wait(name, result.generation());
     if (!result.success()) {
+      failures++;
       setbacks.put(wait, Dismissal.ACCEPTED);
       unhandled.add(wait);
       if (!result.late()) {
@@ -74,6 +77,11 @@ public final class ProgramRun {
     if (result.outcome() == SyncOutcome.FORCED && !name.equals(SyncSpaces.syncPoint(name))) {
       setbacks.put(wait, Dismissal.ACCEPTED);
     }
+  }
+
+  /** Returns how many failed waits the program has received. */
+  public synchronized long failures() {
+    return failures;
   }
 
   /** Returns whether a gather has failed in this run, and forgets that failure. */
