@@ -38,7 +38,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Restarts.</b> Each result is stored as soon as its worker returns. If the same fan-out is
  * run again in the same job, after a crash or after {@link SyncJob#reopen()}, only the inputs
- * without a result are worked on, and those whose results no longer fit the type. Inputs are recognized by their contents; see {@link #keyedBy}.
+ * without a result are worked on, and those whose results no longer fit the type. Inputs are
+ * recognized by their contents; see {@link #keyedBy}.
+ *
+ * <p><b>Files.</b> If a {@code Path} or a {@code File} anywhere in an input is a regular file, its
+ * contents count too, so the worker is repeated after an edit. That does not apply to a file that
+ * the worker has written, nor to what a later stage of the job has left in a file.
  *
  * <p><b>Stopping.</b> The workers are stopped when the gather ends, the job is canceled or closed,
  * or the lead gives up: its thread is interrupted, its future is canceled or its callback throws.
@@ -47,8 +52,9 @@ import org.jspecify.annotations.Nullable;
  * returns is stored.
  *
  * <p><b>Context.</b> Workers run with the SLF4J MDC of the thread that starts them. For other
- * context, see {@link SynchronizerBuilder#workerDecorator}. Each failure is logged with the job and
- * the index of the input, and a stack trace that several workers share is logged once.
+ * context, such as a {@code ScopedValue}, see {@link SynchronizerBuilder#workerDecorator}. Each
+ * failure is logged with the job and the index of the input, and a stack trace that several workers
+ * share is logged once.
  *
  * <p>This class is not thread-safe.
  *
@@ -141,7 +147,8 @@ public final class FanOut<I extends @Nullable Object, T> {
   /**
    * Identifies each input by a key, such as its ID, instead of by its contents. Inputs with equal
    * keys must be interchangeable: an input that is edited but keeps its key also keeps its stored
-   * result. To get readable names, use {@link #namedBy}.
+   * result, and no file is read, even if the key is a {@code Path}. To get readable names, use
+   * {@link #namedBy}.
    *
    * <p>By default, an input is identified by its class and all of its fields, and a collection of
    * the JDK by its elements, without its comparator. The order of a set or map counts, except in

@@ -95,9 +95,10 @@ public final class SyncJob implements AutoCloseable {
    * #reopen(String)} it. A fan-out works on any inputs that are new, and repeats those whose
    * results no longer fit its type.
    *
-   * <p><b>What is not noticed.</b> Only the inputs are compared. If you change the code, a variable
-   * that it captures or a file that it reads, the stored results are still replayed. Put such
-   * things into the input, or use {@link #redo}.
+   * <p><b>What is not noticed.</b> Only the inputs are compared, including the contents of the
+   * {@linkplain FanOut files in them}. If you change the code, a variable that it captures or
+   * another file that it reads, the stored results are still replayed. Put such things into the
+   * input, or use {@link #redo}.
    *
    * <p><b>The outcome.</b> The job has failed if the block throws, its process is killed, or it
    * returns right after a failed wait. It is partial if the block catches a failed wait, gets a
@@ -173,7 +174,8 @@ public final class SyncJob implements AutoCloseable {
    * #reopen()}.
    *
    * @param stepId names the step, which is a {@link FanOut} with one input
-   * @param input everything that the result depends on; it is compared by its contents
+   * @param input everything that the result depends on; it is compared by its contents, and so are
+   *     the {@linkplain FanOut files in it}
    * @param type the class of the result, which is stored as JSON. If that would lose a field or a
    *     subclass, the step fails: before the work, if the class shows it.
    * @param timeout the time after which the work is interrupted, and the step fails

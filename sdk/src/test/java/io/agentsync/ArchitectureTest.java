@@ -463,7 +463,7 @@ class ArchitectureTest {
     boolean asks = method.matches("newDirectoryStream|readAllBytes|exists|getOwner|getAttribute");
     boolean readsInput =
         method.matches(
-            "newInputStream|readAttributes|isRegularFile|isReadable|isExecutable|getFileStore");
+            "newInputStream|readAttributes|size|isRegularFile|isReadable|isExecutable|getFileStore");
     return method.matches("readString|readSymbolicLink")
         || (in(ORIGIN).test(user) && readsInput)
         || (in(MACHINE).test(user) && (asks || findsOwner));
@@ -471,9 +471,9 @@ class ArchitectureTest {
 
   private static DescribedPredicate<JavaAccess<?>> usesLegacyFiles() {
     return describe(
-        "anything of File but its separator",
+        "anything of File but its separator and its path",
         access ->
             access.getTargetOwner().isEquivalentTo(File.class)
-                && !access.getTarget().getName().equals("separator"));
+                && !access.getTarget().getName().matches("separator|toPath"));
   }
 }

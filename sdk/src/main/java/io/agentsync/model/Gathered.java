@@ -168,9 +168,9 @@ public final class Gathered<T> {
    * sorted.
    *
    * <p>Whoever reads a fan-out's stored results gets the order of its latest run with those inputs.
-   * If the store has no order for them, the workers are sorted by name for such a reader, and {@link
-   * #list}, {@link #value} and {@link #failure} follow that order. Running the fan-out again stores
-   * the order, and repeats no work that has a result.
+   * If the store has no order for them, the workers are sorted by name for such a reader, and
+   * {@link #list}, {@link #value} and {@link #failure} follow that order. Running the fan-out again
+   * stores the order, and repeats no work that has a result.
    */
   public List<String> workers() {
     return workers;

@@ -51,11 +51,9 @@ class ReplayLogTest {
           arrive(sync.job("polled"), "same");
         }
         SyncJob loop = sync.job("loop");
-        loop.resume(lead ->
-            List.of(
-                step(loop, String.class, "a"),
-                step(loop, String.class, "b"),
-                step(loop, String.class, "c")));
+        for (String answer : List.of("a", "b", "c")) {
+          step(loop, String.class, answer);
+        }
         change(sync.job("renamed"), Renamed.class, new Renamed("new", 2));
         change(sync.job("extended"), Extended.class, new Extended("new", 2, "web"));
       }
@@ -109,7 +107,7 @@ class ReplayLogTest {
   }
 
   @Test
-  void aLoopIsWarnedOnce() {
+  void aLoopOutsideResumeIsWarnedOnce() {
     assertThat(warningsAbout("loop")).singleElement().asString().contains("round");
   }
 

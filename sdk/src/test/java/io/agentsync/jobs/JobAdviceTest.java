@@ -8,7 +8,6 @@ import io.agentsync.Contexts;
 import io.agentsync.Gathering;
 import io.agentsync.Gathers;
 import io.agentsync.InternalAccess;
-import io.agentsync.SyncJob;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.model.ThreadEvidence;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 class WorkerDecoratorTest {
 
   private static final ThreadLocal<String> USER = ThreadLocal.withInitial(() -> "nobody");
+  private static final ScopedValue<String> TENANT = ScopedValue.newInstance();
 
   private final SynchronizerBuilder builder =
       AgentSynchronizer.builder().store("memory://" + UUID.randomUUID());
@@ -62,6 +63,35 @@ class WorkerDecoratorTest {
             users(WorkerDecoratorTest::withUser, FanOutLimits.MOST_THREADS + 1).values().values())
         .hasSize(FanOutLimits.MOST_THREADS + 1)
         .containsOnly("ada");
+  }
+
+  private String tenantInStep() throws InterruptedException {
+    try (AgentSynchronizer sync = builder.build();
+        SyncJob job = sync.job()) {
+      return ScopedValue.where(TENANT, "acme")
+          .call(() ->
+              job.step(
+                  "s",
+                  "a",
+                  String.class,
+                  Duration.ofMinutes(1),
+                  (me, it) -> TENANT.orElse("unbound")));
+    }
+  }
+
+  @Test
+  void aScopedValueIsUnboundInAWorker() throws Exception {
+    assertThat(tenantInStep()).isEqualTo("unbound");
+  }
+
+  @Test
+  void aDecoratorCanBindAScopedValue() throws Exception {
+    builder.workerDecorator(task -> {
+      String tenant = TENANT.get();
+      return () -> ScopedValue.where(TENANT, tenant).run(task);
+    });
+
+    assertThat(tenantInStep()).isEqualTo("acme");
   }
 
   @Test

@@ -2,11 +2,10 @@ package io.agentsync.reruns;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.model.SyncOutcome;
-import io.agentsync.FanOut;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.FanOut;
 import io.agentsync.Gathers;
 import io.agentsync.SyncJob;
 import io.agentsync.SynchronizerBuilder;
@@ -16,6 +15,7 @@ import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.ResultMapper;
 import io.agentsync.model.ResultType;
+import io.agentsync.model.SyncOutcome;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
@@ -249,6 +249,17 @@ class RenamedFieldTest {
       fanOut(sync, List.of(1), String.class, (me, it) -> "one");
 
       assertThat(fanOut(sync, List.of(1), Integer.class, (me, it) -> it).list()).containsExactly(1);
+    }
+  }
+
+  @Test
+  void job10_aFieldThatIsSpelledDifferentlyIsRepeatedOutsideResume() throws Exception {
+    Report repeated = new Report(List.of(REPEATED));
+    try (AgentSynchronizer sync = Mapper.BUILT_IN.open()) {
+      fanOut(sync, List.of(1), Object.class, (me, it) -> Map.of("all_reviews", List.of()));
+
+      assertThat(fanOut(sync, List.of(1), Report.class, (me, it) -> repeated).list())
+          .containsExactly(repeated);
     }
   }
 

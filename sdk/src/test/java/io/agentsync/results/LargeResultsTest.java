@@ -162,8 +162,7 @@ class LargeResultsTest {
     damageSecondBook(damage);
 
     try (SyncJob job = sync.job("j")) {
-      Gathered<String> found =
-          job.synchronizer().gathers().result("g", String.class).orElseThrow();
+      Gathered<String> found = job.synchronizer().gathers().result("g", String.class).orElseThrow();
 
       assertThat(found.success()).isFalse();
       WorkerFailure failure = found.failure(1).orElseThrow();
@@ -188,7 +187,7 @@ class LargeResultsTest {
     damageSecondBook(Damage.DELETED);
 
     try (SyncJob job = sync.job("j")) {
-      Gathered<String> found = fanOut(job, 3, LargeResultsTest::book).awaitOutcome();
+      Gathered<String> found = job.synchronizer().gathers().result("g", String.class).orElseThrow();
 
       assertThat(found.result() + " " + found.result().payloads())
           .contains(" KiB)")

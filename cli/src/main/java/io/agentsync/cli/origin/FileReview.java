@@ -171,12 +171,12 @@ final class FileReview {
   private Verdict onFile(Use use, AtPath at) {
     Path file = at.path();
     if (isOutput(use, at)) {
-      return wasReplaced(use, at) && hasChanged(file, use.then().left())
+      return wasReplaced(use, at) && files.hasChanged(file, use.then().left())
           ? Verdict.RUN_AGAIN
           : Verdict.REUSE;
     }
     boolean unproven = isUnproven(use, at);
-    if (!hasChanged(file, unproven ? use.then().left() : use.then().found())) {
+    if (!files.hasChanged(file, unproven ? use.then().left() : use.then().found())) {
       return Verdict.REUSE;
     }
     if (job.ownWrites(file, use.result().workers())
@@ -205,11 +205,6 @@ final class FileReview {
       return Verdict.REUSE;
     }
     return unproven ? Verdict.ASK_WITHOUT_REPEAT : Verdict.ASK;
-  }
-
-  /** A file that is gone, or cannot be read, has not changed. */
-  private boolean hasChanged(Path file, String version) {
-    return files.digestOf(file).isPresent() && !files.holds(file, version);
   }
 
   /** Returns whether the results alone show that a file is an output of the stage. */

@@ -185,8 +185,7 @@ public abstract sealed class Member implements PhaseCall.Wishes permits NamedMem
     SyncResult result = now.results().get(phase);
     if (result == null && round > 0) {
       throw finder.startAfresh(
-          "The result of %s in round %d is no longer in the store."
-              .formatted(phase, round));
+          "The result of %s in round %d is no longer in the store.".formatted(phase, round));
     }
     return Optional.ofNullable(result);
   }

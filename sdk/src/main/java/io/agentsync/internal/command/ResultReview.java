@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * The tool's judgment of whether the stored results of a stage are still the answers of its
- * commands (JOB-16). A result is known by the position of its input, which is 0 for a single
+ * The judgment of whether the stored results of a stage are still the answers of its commands or
+ * workers (JOB-16). A result is known by the position of its input, which is 0 for a single
  * command.
  */
 public interface ResultReview {

@@ -76,8 +76,8 @@ public final class Courier {
 
   private static final int FEW_FILES = 100;
 
-  /** The result of a command, and what it is made from (JOB-16). */
-  public record Made(Object result, Origin origin) {}
+  /** A result, and what it is made from (JOB-16). */
+  public record Made(@Nullable Object result, Origin origin) {}
 
   /** The gather, and the means to reach it. */
   @SuppressWarnings("exports")

@@ -32,6 +32,11 @@ sealed interface FanOutKind {
     return this;
   }
 
+  /** Returns whether the contents of the files in the inputs count (JOB-16). */
+  default boolean readsFiles() {
+    return false;
+  }
+
   /** Returns whether changed inputs get a new attempt even outside {@code resume}. */
   default boolean alwaysFollowsInputs() {
     return false;
@@ -91,6 +96,11 @@ sealed interface FanOutKind {
     }
 
     @Override
+    public boolean readsFiles() {
+      return !keyed;
+    }
+
+    @Override
     public FanOutKind withOwnKeys() {
       return new Inputs(job, true);
     }
@@ -115,6 +125,11 @@ sealed interface FanOutKind {
     @Override
     public String unrecognizable(String id, int index, String why) {
       return FanOutText.unrecognizableStep(id, why);
+    }
+
+    @Override
+    public boolean readsFiles() {
+      return true;
     }
 
     @Override

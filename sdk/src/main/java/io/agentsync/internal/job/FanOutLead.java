@@ -249,6 +249,9 @@ final class FanOutLead<T> implements GatherOwner {
   @Override
   public void ended() {
     team.ifPresent(FanOutTeam::end);
+    if (!job.isInResume()) {
+      job.files.afterWrites();
+    }
   }
 
   @Override

@@ -20,8 +20,12 @@ import io.agentsync.model.Names;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.text.FanOutNames;
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.LoggerNames;
+import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.SafeText;
 import io.agentsync.model.text.StoredPayload;
 import io.agentsync.model.text.WorkerLabels;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,7 +41,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs one fan-out or step. Each wait matches the inputs with the workers that the gather already
@@ -51,6 +58,8 @@ public final class FanOutRunner<T> {
   public interface Work {
     @Nullable Object call(JoinedAgent worker, int index) throws Exception;
   }
+
+  private static final Logger LOG = LoggerFactory.getLogger(LoggerNames.FAN_OUT);
 
   private final JobFanOuts job;
   private final String gatherId;
@@ -95,7 +104,12 @@ public final class FanOutRunner<T> {
     RepeatedSteps.Mark began = job.steps.now();
     FanOutRunner<T> step =
         new FanOutRunner<>(
-            job, new FanOutKind.Step(job, began), stepId, Collections.singletonList(input), type, worker);
+            job,
+            new FanOutKind.Step(job, began),
+            stepId,
+            Collections.singletonList(input),
+            type,
+            worker);
     step.within(timeout);
     Gathered<T> gathered = step.await();
     job.steps.succeeded(gathered.workers().getFirst(), began);
@@ -221,9 +235,19 @@ public final class FanOutRunner<T> {
             .resultWriter()
             .allowingLarge(new ResultValues(context.store(), context.scope()).areOffered());
     ResultCheck results = new ResultCheck(context.scope().inLog(gatherId), type, writer, kind);
+    InputFiles files =
+        job.files.ofStage(
+            gatherId,
+            named.stream()
+                .map(it -> kind.readsFiles() ? it.digest().paths() : Map.<String, Path>of())
+                .toList());
+    boolean reviews = files.any() && isFree(replaces);
     Lineup lineup = lineup(named, writer, replaces);
+    if (reviews && lineup.admitted() && dropOutdated(files, lineup)) {
+      lineup = lineup(named, writer, replaces);
+    }
     StoredWorkers stored = lineup.stored();
-    Matched matched = match(lineup, results);
+    Matched matched = match(lineup, results, files);
     Map<String, FanOutWork.Task> tasks = matched.tasks();
     if (stored.isFullWith(tasks.keySet())) {
       results.noteFull();
@@ -320,15 +344,49 @@ public final class FanOutRunner<T> {
         : new Lineup(true, stored, results, names.workersFor(named, false), false, false);
   }
 
+  /** No result may be dropped while another lead is waiting, which would not make it again. */
+  private boolean isFree(boolean waits) throws InterruptedException {
+    if (job.isRunning(gatherId)) {
+      return false;
+    }
+    JobResuming resuming = job.context.job().resuming();
+    if (waits) {
+      resuming.awaitFree(gatherId);
+      return true;
+    }
+    return !resuming.isTaken(gatherId);
+  }
+
+  /** Drops the results whose files have changed, and returns whether there were any. */
+  private boolean dropOutdated(InputFiles files, Lineup lineup) throws InterruptedException {
+    if (lineup.stored().results().isEmpty()) {
+      return false;
+    }
+    InputReview review = new InputReview(files);
+    new StageGate(job.context, gatherId, review)
+        .passWorkers(lineup.workers().stream().map(StoredNames.Worker::name).toList());
+    if (review.outdated().isEmpty()) {
+      return false;
+    }
+    LOG.info(
+        "Repeating the work for {} of {}, because a file has changed, such as {}.",
+        Phrases.count(review.outdated().size(), "input"),
+        job.context.scope().inLog(gatherId),
+        SafeText.of(review.outdated().firstEntry().getValue().toString()));
+    return true;
+  }
+
   private record Matched(Map<String, FanOutWork.Task> tasks, WorkerLabels labels) {}
 
   /** Returns the work by worker. */
-  private Matched match(Lineup lineup, ResultCheck check) throws InterruptedException {
+  private Matched match(Lineup lineup, ResultCheck check, InputFiles files)
+      throws InterruptedException {
     StoredWorkers stored = lineup.stored();
     ReusableResults results = lineup.results();
     Map<String, FanOutWork.Task> tasks = new LinkedHashMap<>();
     Map<String, String> repeated = new LinkedHashMap<>();
     Set<String> copied = new HashSet<>();
+    List<Integer> toRun = new ArrayList<>();
     for (StoredNames.Worker each : lineup.workers()) {
       int index = tasks.size();
       FanOutWork.Block block =
@@ -337,12 +395,16 @@ public final class FanOutRunner<T> {
             check.beforeWork();
             return worker.call(me, index);
           };
+      Supplier<InputFiles.Watch> watch = () -> files.watch(index);
       if (each.copies() != null) {
+        watch = () -> InputFiles.Watch.NONE;
         StoredPayload result = results.of(each.copies());
         block = me -> result;
         copied.add(each.name());
+      } else if (!stored.results().containsKey(each.name())) {
+        toRun.add(index);
       }
-      tasks.put(each.name(), new FanOutWork.Task(index, nameAt(storedNames, index), block));
+      tasks.put(each.name(), new FanOutWork.Task(index, nameAt(storedNames, index), watch, block));
       if (each.repeats() != null) {
         repeated.put(each.name(), each.repeats());
       }
@@ -361,10 +423,16 @@ public final class FanOutRunner<T> {
     boolean retried = kind.prepareRepeat(gatherId, tasks.keySet(), stored);
     boolean keepsPartial = job.context.keepsPartial();
     Optional<StageRerun> rerun =
-        retried || (lineup.replaces() ? !stored.hasEndedFor(tasks.keySet()) : stored.planned().isEmpty())
+        retried
+                || (lineup.replaces()
+                    ? !stored.hasEndedFor(tasks.keySet())
+                    : stored.planned().isEmpty())
             ? stored.rerun(gatherId, tasks.keySet(), copied, repeated.keySet(), keepsPartial)
             : Optional.empty();
     kind.begins(tasks.keySet(), labels, stored, rerun);
+    if (files.any()) {
+      files.readFor(toRun);
+    }
     return new Matched(tasks, labels);
   }
 

@@ -250,8 +250,7 @@ final class FanOutTeam implements Need {
   private Runnable inCallersContext(FanOutWorker worker, Runnable run) {
     Runnable decorated = ResumedJobs.carriedInto(run);
     for (UnaryOperator<Runnable> decorator : decorators.reversed()) {
-      decorated =
-          InternalModel.require("result of a worker decorator", decorator.apply(decorated));
+      decorated = InternalModel.require("result of a worker decorator", decorator.apply(decorated));
     }
     Runnable outermost = decorated;
     return LogContext.ofThisThread().around(() -> runDecorated(worker, outermost));

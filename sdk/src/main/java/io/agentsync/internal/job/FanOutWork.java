@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,8 +35,14 @@ record FanOutWork(
     DelayedWrites delays,
     Map<String, Long> lastTried) {
 
-  /** The work for the input at a position. The display name is in its stored form. */
-  record Task(int index, Optional<String> displayName, Block block) {}
+  /**
+   * The work for the input at a position.
+   *
+   * @param displayName in its stored form
+   * @param watch begins to watch the input's files
+   */
+  record Task(
+      int index, Optional<String> displayName, Supplier<InputFiles.Watch> watch, Block block) {}
 
   /** The application's code for one input. */
   interface Block {

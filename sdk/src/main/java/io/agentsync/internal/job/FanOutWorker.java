@@ -21,6 +21,8 @@ import io.agentsync.model.Delivery;
 import io.agentsync.model.Durations;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.CommandWork;
+import io.agentsync.model.report.Origin;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
@@ -134,20 +136,45 @@ final class FanOutWorker {
     AtomicReference<@Nullable StoredPayload> result = new AtomicReference<>();
     boolean counts =
         deliver(() -> {
-          Object returned = callBlock(onInterrupt);
-          if (returned instanceof Courier.Made made) {
+          InputFiles.Watch watch = task.watch().get();
+          try {
+            Object returned = callBlock(onInterrupt);
+            if (returned == null && joined.need.wasStopped()) {
+              recordWork(watch.end());
+              return null;
+            }
+            Courier.Made made =
+                returned instanceof Courier.Made own
+                    ? own
+                    : new Courier.Made(returned, watch.end());
             result.set(work.results().stored(name, made.result()));
-            return new Courier.Made(Objects.requireNonNull(result.get()), made.origin());
+            return made.origin().isEmpty()
+                ? result.get()
+                : new Courier.Made(result.get(), made.origin());
+          } catch (Exception | Error e) {
+            recordWork(watch.end());
+            throw e;
           }
-          if (returned != null || !joined.need.wasStopped()) {
-            result.set(work.results().stored(name, returned));
-          }
-          return result.get();
         });
     if (interruptedByOthers) {
       Thread.currentThread().interrupt();
     }
     return counts ? Optional.ofNullable(result.get()) : Optional.empty();
+  }
+
+  /** Records what a block without a result may have written, unless the store is failing. */
+  private void recordWork(Origin origin) {
+    CommandWork done = origin.work().orElse(null);
+    if (done == null || (done.writes().isEmpty() && done.from() == done.to())) {
+      return;
+    }
+    try {
+      Courier once = block.courier();
+      once.stop();
+      once.recordOrigin(Origin.of(done));
+    } catch (AgentSyncException e) {
+      LOG.debug("The writes of worker {} could not be recorded.", inLog(), e);
+    }
   }
 
   /** Delivers the reason why the block could not be started. */

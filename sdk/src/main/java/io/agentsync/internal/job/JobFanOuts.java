@@ -1,10 +1,8 @@
 package io.agentsync.internal.job;
 
-import io.agentsync.model.InvalidRequestException;
-import io.agentsync.internal.agent.JoinedAgent;
-import org.jspecify.annotations.Nullable;
 import io.agentsync.internal.agent.Deliveries;
 import io.agentsync.internal.agent.Failures;
+import io.agentsync.internal.agent.JoinedAgent;
 import io.agentsync.internal.command.CommandFailure;
 import io.agentsync.internal.delivery.Courier;
 import io.agentsync.internal.lead.CollectedAttempts;
@@ -19,6 +17,7 @@ import io.agentsync.internal.syncpoint.LeadOperation.Request;
 import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.GatherStatus;
+import io.agentsync.model.InvalidRequestException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -26,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /** What the fan-outs of one {@code SyncJob} share. This class is thread-safe. */
 public final class JobFanOuts {
@@ -39,6 +39,7 @@ public final class JobFanOuts {
   final WorkerNames names = new WorkerNames();
   final CollectedAttempts attempts;
   final RepeatedSteps steps;
+  final JobFiles files;
 
   private final ScopeContext lasting;
   private final Set<FanOutTeam> teams = ConcurrentHashMap.newKeySet();
@@ -51,16 +52,19 @@ public final class JobFanOuts {
     this.lasting = context.lasting();
     this.attempts = new CollectedAttempts(context);
     this.steps = new RepeatedSteps(context);
+    this.files = new JobFiles(context);
   }
 
   /** Runs a program, whose fan-outs replace attempts that had other inputs (JOB-10). */
   @SuppressWarnings("unchecked") // A scoped call can declare only one of the block's exceptions.
   <T extends @Nullable Object, E extends Exception> T resumed(
-      ProgramRun run, JoinedAgent.Block<T, E> block, JoinedAgent me) throws E, InterruptedException {
+      ProgramRun run, JoinedAgent.Block<T, E> block, JoinedAgent me)
+      throws E, InterruptedException {
     CauseListeners causes = context.session().causeListeners();
     // The block replays what an earlier call has collected.
     attempts.forgetAll();
     steps.forgetAll();
+    files.beginRun();
     resumed = true;
     context.programBegan(run);
     causes.expectReplays(context.scope(), true);
@@ -74,6 +78,7 @@ public final class JobFanOuts {
       causes.expectReplays(context.scope(), false);
       context.programEnded(run);
       resumed = false;
+      files.afterWrites();
       steps.forgetAll();
       context.handle().letGoOfResults();
     }
@@ -151,6 +156,7 @@ public final class JobFanOuts {
             new FanOutWork.Task(
                 task.index(),
                 task.displayName(),
+                () -> InputFiles.Watch.NONE,
                 me -> {
                   throw new CommandFailure(failure);
                 }));

@@ -1,19 +1,19 @@
 package io.agentsync.internal.job;
 
-import io.agentsync.model.InvalidRequestException;
-import io.agentsync.internal.lead.CollectedAttempts;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.List;
 import io.agentsync.internal.diagnosis.text.GatherWarnings;
+import io.agentsync.internal.lead.CollectedAttempts;
 import io.agentsync.internal.rerun.ProgramRun;
 import io.agentsync.internal.rerun.StoredWorkers;
 import io.agentsync.internal.synchronizer.ScopeContext;
+import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.text.LoggerNames;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +21,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Handles a step that one run calls again with the same input (JOB-10). It is retried after a
  * failure. After a success, it is refused under {@code resume} unless the program is retrying its
- * stages, and is replayed with a warning elsewhere. This class also recognizes a repeated batch, and is thread-safe.
+ * stages, and is replayed with a warning elsewhere. This class also recognizes a repeated batch,
+ * and is thread-safe.
  */
 final class RepeatedSteps {
 

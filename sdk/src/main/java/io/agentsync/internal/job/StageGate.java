@@ -45,9 +45,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Stands between one of the tool's stages and its stored results (JOB-16). It shows them to the
- * tool's {@link ResultReview}, and changes the gather so that only the results that have passed
- * count. The stage then runs as usual, and so repeats whatever has no result.
+ * Stands between a stage and its stored results (JOB-16). It shows them to a {@link ResultReview},
+ * and changes the gather so that only the results that have passed count. The stage then runs as
+ * usual, and so repeats whatever has no result.
  *
  * <p>A stop is recorded as an ordinary failure of the workers whose results are held back, which is
  * how every report and every lead learns of it.
@@ -96,6 +96,14 @@ public final class StageGate {
       failStage(passage.workers(), shown, passage.stop().get());
     }
     return passage;
+  }
+
+  /** Prepares a step or a fan-out in Java, whose review never stops it. */
+  void passWorkers(List<String> workers) throws InterruptedException {
+    pass(
+        true,
+        it -> StageRecords.of(StoredOrigins.ofWorkers(it, workers, Optional.empty())),
+        Optional.empty());
   }
 
   /** Prepares a worker of {@code exec}, and records a stop. */

@@ -8,6 +8,8 @@
  *       GatherLead}.
  *   <li>{@code FanOutTeam} runs the workers in the lead's context, and {@code FanOutAgents}
  *       registers them in portions. {@code WorkerTimeout} interrupts one that takes too long.
+ *   <li>{@code InputFiles} notes what the workers see of the files in their inputs. In a later run,
+ *       {@code StageGate} drops the results that {@code InputReview} finds outdated.
  *   <li>{@code ResultCheck} converts their results, with the application's {@code ResultMapper} if
  *       there is one.
  * </ul>

@@ -2,9 +2,11 @@ package io.agentsync.internal.machine;
 
 import io.agentsync.model.ProcessEvidence.Wait;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Finds the process that holds the file lock that another process is waiting for. */
 final class LockHolders {
@@ -41,6 +43,21 @@ final class LockHolders {
             .map(name -> ", which " + name + " holds")
             .orElse("");
     return Blocking.specific(Wait.FILE_LOCK, "blocked by " + lock + holder);
+  }
+
+  /** Returns the inodes of a process's POSIX locks. An overlay lists another device for them. */
+  Set<String> inodesLockedBy(long pid) {
+    Set<String> inodes = new HashSet<>();
+    for (String line : proc.text("locks").lines().toList()) {
+      List<String> row = ProcFiles.words(line);
+      if (row.size() > PID + 1
+          && row.get(1).equals("POSIX")
+          && row.get(PID).equals(Long.toString(pid))) {
+        String file = row.get(PID + 1);
+        inodes.add(file.substring(file.lastIndexOf(':') + 1));
+      }
+    }
+    return inodes;
   }
 
   /** In {@code /proc/locks}, the waiters for a lock follow the row of the process that took it. */

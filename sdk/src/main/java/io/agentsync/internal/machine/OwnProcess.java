@@ -4,11 +4,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** What the system knows about this process, but Java does not report. */
 public final class OwnProcess {
@@ -25,6 +28,26 @@ public final class OwnProcess {
   /** Returns this process, as the current platform shows it. */
   public static OwnProcess ofPlatform() {
     return new OwnProcess(OperatingSystem.CURRENT);
+  }
+
+  /**
+   * Returns a test for the files on which this process holds a POSIX lock now, as far as the system
+   * shows them. Closing any descriptor of such a file would release the lock.
+   */
+  public Predicate<Path> lockedFiles() {
+    Set<String> inodes =
+        system == OperatingSystem.LINUX
+            ? new LockHolders(ProcFiles.SYSTEM).inodesLockedBy(ProcessHandle.current().pid())
+            : Set.of();
+    return file -> {
+      try {
+        return !inodes.isEmpty()
+            && file.getFileSystem().equals(FileSystems.getDefault())
+            && inodes.contains(Long.toUnsignedString((long) Files.getAttribute(file, "unix:ino")));
+      } catch (IOException gone) {
+        return false;
+      }
+    };
   }
 
   /** Returns the words of the command line, byte for byte, or none if they are not available. */

@@ -2,9 +2,14 @@ package io.agentsync.internal.naming;
 
 import io.agentsync.internal.naming.InputNode.Value;
 import io.agentsync.internal.naming.InputReader.Unreadable;
+import java.io.File;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +25,10 @@ public final class InputDigest {
 
   private final String text;
   private final Supplier<@Nullable String> former;
+  private final Map<String, Path> paths;
 
-  private InputDigest(String text, Supplier<@Nullable String> former) {
+  private InputDigest(String text, Supplier<@Nullable String> former, Map<String, Path> paths) {
+    this.paths = paths;
     this.text = text;
     this.former = former;
   }
@@ -41,25 +48,28 @@ public final class InputDigest {
       return of(input, new InputReader(false, instanceId));
     } catch (UnreadableInputException e) {
       // Part of the input is unknown, so not even the same instance is sure to be the same input.
-      return new InputDigest(ShortIds.random(), () -> null);
+      return new InputDigest(ShortIds.random(), () -> null, Map.of());
     }
   }
 
   private static InputDigest of(@Nullable Object input, InputReader reader)
       throws UnreadableInputException {
-    Object root = new Walk(reader).read(input);
+    Walk walk = new Walk(reader);
+    Object root = walk.read(input);
     String text = root instanceof InputNode node ? CyclicDigest.byPaths(node) : (String) root;
     boolean changed = text == null || reader.differsFromFormer();
     return new InputDigest(
         text == null ? CyclicDigest.byLinks((InputNode) root) : text,
-        () -> changed ? formerOf(input) : null);
+        () -> changed ? formerOf(input) : null,
+        Map.copyOf(walk.paths));
   }
 
   /** Digests texts that earlier releases may have seen in another form. */
   public static InputDigest ofTexts(List<String> texts, List<String> formerTexts) {
     return new InputDigest(
         of(texts, any -> ShortIds.random()).text,
-        () -> texts.equals(formerTexts) ? null : formerOf(formerTexts));
+        () -> texts.equals(formerTexts) ? null : formerOf(formerTexts),
+        Map.of());
   }
 
   private static @Nullable String formerOf(@Nullable Object input) {
@@ -69,6 +79,14 @@ public final class InputDigest {
     } catch (UnreadableInputException e) {
       return null;
     }
+  }
+
+  /**
+   * Returns each {@code Path} and {@code File} in the input, by the digest of that value. Only
+   * their names are part of the input's digest.
+   */
+  public Map<String, Path> paths() {
+    return paths;
   }
 
   String text() {
@@ -108,6 +126,8 @@ public final class InputDigest {
     }
 
     private static final Value NO_SOURCE = new Value(null);
+
+    final Map<String, Path> paths = new HashMap<>();
 
     private final InputReader reader;
     private final TextHash hash = new TextHash();
@@ -189,6 +209,10 @@ public final class InputDigest {
       Object object = frame.source.object();
       if (object != null) {
         depth--;
+        Path path = pathIn(object);
+        if (path != null && result instanceof String digest) {
+          paths.put(digest, path);
+        }
         // The reader has already hashed the elements of a primitive array, which took no steps.
         if (cyclic
             || object.getClass().isArray()
@@ -200,6 +224,16 @@ public final class InputDigest {
       }
       stack.removeLast();
       resolve(stack.getLast(), frame.source, result);
+    }
+
+    private static @Nullable Path pathIn(Object value) {
+      try {
+        return value instanceof File file
+            ? file.toPath()
+            : value instanceof Path path ? path : null;
+      } catch (InvalidPathException noSuchFile) {
+        return null;
+      }
     }
 
     private static void resolve(Frame frame, Value value, Object result) {

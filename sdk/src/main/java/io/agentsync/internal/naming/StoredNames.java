@@ -1,7 +1,7 @@
 package io.agentsync.internal.naming;
 
-import java.util.Collection;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -201,7 +201,8 @@ public final class StoredNames {
   }
 
   /** Returns the IDs that the inputs of some workers had before any result was replaced. */
-  private static Set<String> firstIds(Collection<String> workers, Map<String, String> predecessors) {
+  private static Set<String> firstIds(
+      Collection<String> workers, Map<String, String> predecessors) {
     Set<String> ids = new HashSet<>();
     for (String worker : workers) {
       String id = WorkerNames.idIn(worker);

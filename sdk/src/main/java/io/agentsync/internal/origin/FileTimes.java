@@ -1,7 +1,6 @@
 package io.agentsync.internal.origin;
 
 import java.io.IOException;
-import java.nio.file.ClosedFileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -44,7 +43,8 @@ public record FileTimes(Map<String, Object> attributes) {
     try {
       // Most words are not files, and an exception for each would be slow.
       return Files.isRegularFile(file) ? of(file) : NONE;
-    } catch (IOException | ClosedFileSystemException gone) {
+    } catch (IOException | RuntimeException gone) {
+      // Another file system may have been closed, or have no such attributes.
       return NONE;
     }
   }
@@ -94,15 +94,24 @@ public record FileTimes(Map<String, Object> attributes) {
   }
 
   /** Returns whether the last change may have come after such a moment. */
-  boolean mayHaveChangedAfter(Instant moment) {
+  public boolean mayHaveChangedAfter(Instant moment) {
     return changed().plus(tick()).isAfter(moment);
+  }
+
+  /** Waits until any write would give a file a later time than a moment on this machine's clock. */
+  public static void awaitTimesAfter(Instant moment) {
+    awaitTick(moment, FINE_TICK);
   }
 
   /** Waits until any write would give the file other times. */
   void settle() {
-    Duration left = Duration.between(Instant.now(), changed().plus(tick()));
+    awaitTick(changed(), tick());
+  }
+
+  private static void awaitTick(Instant after, Duration tick) {
+    Duration left = Duration.between(Instant.now(), after.plus(tick));
     // A file server's clock may be ahead by any amount.
-    if (!left.isNegative() && left.compareTo(tick()) <= 0) {
+    if (!left.isNegative() && left.compareTo(tick) <= 0) {
       LockSupport.parkNanos(left.toNanos());
     }
   }

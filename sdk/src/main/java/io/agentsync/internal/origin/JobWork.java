@@ -4,6 +4,7 @@ import io.agentsync.internal.origin.PathIds.PathId;
 import io.agentsync.model.report.CommandWork;
 import io.agentsync.model.report.CommandWork.By;
 import io.agentsync.model.report.CommandWork.Write;
+import io.agentsync.model.report.Origin.Effect;
 import io.agentsync.model.report.StageHistory;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -169,6 +170,17 @@ public final class JobWork {
         .filter(it -> wasModifiedDuring(it.work(), file));
   }
 
+  /** Returns whether a file holds what an earlier stage has written over it after a time. */
+  public boolean wasReplacedUpstream(Path file, long after) {
+    return stages()
+        .filter(it -> it.order == Order.EARLIER)
+        .flatMap(it -> it.to(file))
+        .anyMatch(it ->
+            it.work().to() >= after
+                && it.write().effect() != Effect.APPENDED
+                && files.holds(file, it.write().left()));
+  }
+
   /** Returns the stages that have saved results in a directory, once for each time. */
   public List<Author> fillersOf(Path directory) {
     PathId id = ids.idOf(directory);
@@ -196,8 +208,9 @@ public final class JobWork {
   private boolean wasModifiedDuring(CommandWork work, Path file) {
     FileTimes times = files.timesOf(file);
     // The end has been rounded down.
-    return times.wasModifiedBetween(
-        Instant.ofEpochMilli(work.from()), Instant.ofEpochMilli(work.to() + 1));
+    return work.from() < work.to()
+        && times.wasModifiedBetween(
+            Instant.ofEpochMilli(work.from()), Instant.ofEpochMilli(work.to() + 1));
   }
 
   /** Returns whether a command of the job has failed after a time on the store's clock. */

@@ -20,7 +20,7 @@ public final class Sha256 {
   private static final int UNINTERRUPTED = 16 << 20;
 
   /** As many bits as the name of a worker has, in hexadecimal. */
-  private static final int BRIEF = 15;
+  static final int BRIEF = 15;
 
   private Sha256() {}
 

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Follows the files that the commands of one stage name. A file is read once, and again only if its
+ * Follows the files that the workers of one stage name. A file is read once, and again only if its
  * times have changed. Once that has cost too much, as with a log that every command appends to, its
  * size and time stand for its contents. This class is thread-safe.
  */
@@ -27,7 +27,7 @@ public final class WatchedFiles {
   public interface Digests {
 
     /**
-     * Returns the SHA-256 of each file that can be read, in hexadecimal.
+     * Returns the SHA-256 of each file that can be read, in hexadecimal, whole or in brief.
      *
      * @param awaited whether the whole stage is waiting for the reading, and not just one worker
      */
@@ -101,6 +101,7 @@ public final class WatchedFiles {
     /** Whether any write since the latest state has changed the times. */
     boolean settled;
 
+    volatile boolean mayOpen = true;
     long allowance = ALLOWANCE;
     int changes;
 
@@ -126,6 +127,9 @@ public final class WatchedFiles {
     }
 
     private State readAgain(Path file, FileTimes times) {
+      if (!mayOpen) {
+        return new State(times, stampOf(times), "");
+      }
       if (times.size() > allowance) {
         return State.unread(file, times);
       }
@@ -164,6 +168,11 @@ public final class WatchedFiles {
         file, any -> new Watched(State.unread(file, FileTimes.ofRegular(file)), false));
   }
 
+  /** Follows a file only by its times from now on, so that it is never opened. */
+  public void keepClosed(Path file) {
+    watched(file).mayOpen = false;
+  }
+
   /** Returns the digest that {@link #readAll} has found; empty if the file could not be read. */
   public Optional<String> digestOf(Path file) {
     return latest(file)
@@ -181,6 +190,11 @@ public final class WatchedFiles {
     return version.startsWith(STAMP)
         ? version.equals(stampOf(timesOf(file)))
         : digestOf(file).filter(version::equals).isPresent();
+  }
+
+  /** Returns whether it has found another version. A file that is gone or unreadable has none. */
+  public boolean hasChanged(Path file, String version) {
+    return digestOf(file).isPresent() && !holds(file, version);
   }
 
   private Optional<State> latest(Path file) {
@@ -231,11 +245,14 @@ public final class WatchedFiles {
           ? Optional.empty()
           : Optional.of(NamedFile.read(found.version()));
     }
-    State left = watched(before.file).look(before.file, false);
+    Watched known = watched(before.file);
+    State left = known.look(before.file, false);
     Effect effect =
         found.version().isEmpty()
             ? Effect.CREATED
-            : hasOnlyGrown(before.file, found, left) ? Effect.APPENDED : Effect.REWRITTEN;
+            : known.mayOpen && hasOnlyGrown(before.file, found, left)
+                ? Effect.APPENDED
+                : Effect.REWRITTEN;
     return Optional.of(new NamedFile(found.version(), left.version(), effect));
   }
 

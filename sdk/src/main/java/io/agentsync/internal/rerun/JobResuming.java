@@ -149,9 +149,7 @@ public final class JobResuming {
         .read(
             name(gatherId),
             newest -> {
-              boolean taken =
-                  reopening.isAttended(newest)
-                      && new DeadlineClock().judge(newest, time.now()).isEmpty();
+              boolean taken = isTaken(newest);
               boolean accepts = newest.accepts(plan);
               return new Availability(
                   taken,
@@ -159,6 +157,22 @@ public final class JobResuming {
                   !taken && accepts && renews ? renewal(newest, plan.timeout()) : Optional.empty());
             })
         .orElse(null);
+  }
+
+  /** Returns whether a lead is waiting at a gather. */
+  public boolean isTaken(String gatherId) {
+    return gathers.read(name(gatherId), this::isTaken).orElse(false);
+  }
+
+  /** Waits until no lead is waiting at a gather. */
+  public void awaitFree(String gatherId) throws InterruptedException {
+    while (isTaken(gatherId)) {
+      Threads.pauseInterruptibly(POLL);
+    }
+  }
+
+  private boolean isTaken(Gather newest) {
+    return reopening.isAttended(newest) && new DeadlineClock().judge(newest, time.now()).isEmpty();
   }
 
   /** Returns the extension that gives an open gather without a live lead a whole timeout again. */

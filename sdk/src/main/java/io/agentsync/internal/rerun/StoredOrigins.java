@@ -64,19 +64,23 @@ public record StoredOrigins(
       String id, Gather newest, List<StoredNames.Input> inputs, Optional<Long> run) {
     Set<String> stored = newest.results().storedWorkers();
     Set<String> planned = newest.plan().map(GatherPlan::workers).orElse(Set.of());
+    List<StoredNames.Worker> workers =
+        new StoredNames(id, planned, stored, any -> true).workersFor(inputs, true);
+    return ofWorkers(newest, workers.stream().map(StoredNames.Worker::name).toList(), run);
+  }
+
+  /** Does the same for inputs whose workers are known. */
+  public static StoredOrigins ofWorkers(Gather newest, List<String> workers, Optional<Long> run) {
     Map<String, List<String>> byId = new HashMap<>();
-    for (String name : stored) {
+    for (String name : newest.results().storedWorkers()) {
       byId.computeIfAbsent(WorkerNames.idIn(name), any -> new ArrayList<>(1)).add(name);
     }
-    List<String> workers = new ArrayList<>();
     Map<Integer, Result> results = new HashMap<>();
-    for (StoredNames.Worker each :
-        new StoredNames(id, planned, stored, any -> true).workersFor(inputs, true)) {
-      List<String> names = byId.get(WorkerNames.idIn(each.name()));
+    for (int input = 0; input < workers.size(); input++) {
+      List<String> names = byId.get(WorkerNames.idIn(workers.get(input)));
       if (names != null) {
-        results.put(workers.size(), result(newest, each.name(), names, run, false));
+        results.put(input, result(newest, workers.get(input), names, run, false));
       }
-      workers.add(each.name());
     }
     Set<String> stopped =
         new HashSet<>(

@@ -4,8 +4,10 @@ import io.agentsync.model.report.Origin.Effect;
 import java.util.List;
 
 /**
- * When a command was running, and which of its files have changed meanwhile (JOB-16). The command
- * may have failed. Times are in milliseconds since 1970, on the clock that stamps the files.
+ * When a command or a Java worker was running, and which of its files have changed meanwhile
+ * (JOB-16). The command may have failed. Times are in milliseconds since 1970, on the clock that
+ * stamps the files. They are equal for a Java worker that is not taken for the writer of any other
+ * file.
  *
  * @param run the run of {@code resume}, as in a {@link StageCall}; 0 if there was none
  */

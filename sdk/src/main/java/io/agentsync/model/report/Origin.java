@@ -8,7 +8,7 @@ import java.util.Optional;
  * What the result of a command was made from, apart from the words of its command line (JOB-16).
  *
  * @param files what the command line has mentioned, by a key that begins with the position of its
- *     word
+ *     word; for a Java worker, the files in its input
  * @param input for a batch, the digests of its command and of the result's input
  * @param kept whether the user has accepted the result in spite of a change
  * @param work what the command has done. The stage remembers that even without the result.
