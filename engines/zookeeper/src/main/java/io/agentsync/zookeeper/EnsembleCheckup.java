@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.NoAuthException;
@@ -59,7 +60,7 @@ record EnsembleCheckup(
           Check.problem(
               SESSION,
               e.reason(),
-              znodes.client().refused() ? remedyForRefusal() : remedyForServers(servers)));
+              znodes.client().refused() ? remedyForRefusal() : remedyForOutage(e)));
       return checks;
     }
     try {
@@ -74,9 +75,9 @@ record EnsembleCheckup(
     return checks;
   }
 
-  private static String remedyForServers(List<ServerStatus> servers) {
-    return servers.stream().anyMatch(server -> server.tlsFailure().isPresent())
-        ? "fix the problem with each server, then run sync-diag doctor again"
+  private static String remedyForOutage(StoreException failure) {
+    return failure.getCause() instanceof SSLException
+        ? "fix the TLS error, then run sync-diag doctor again"
         : "start the servers, then run sync-diag doctor again";
   }
 

@@ -27,6 +27,9 @@ final class ServerProbe {
   private static final int MAX_ANSWER_BYTES = 64 * 1024;
   private static final Duration MAX_TIME = Duration.ofSeconds(2);
 
+  /** A server loads its keys for each handshake, which takes long on a busy machine. */
+  private static final Duration MAX_TIME_WITH_TLS = Duration.ofSeconds(5);
+
   private final ClientSettings settings;
   private final int timeoutMillis;
 
@@ -40,7 +43,8 @@ final class ServerProbe {
    */
   ServerProbe(EnsembleLocation location, ClientSettings settings) throws X509Exception {
     this.settings = settings;
-    this.timeoutMillis = (int) Math.min(location.connectTimeout().toMillis(), MAX_TIME.toMillis());
+    Duration max = settings.usesTls() ? MAX_TIME_WITH_TLS : MAX_TIME;
+    this.timeoutMillis = (int) Math.min(location.connectTimeout().toMillis(), max.toMillis());
     this.tls = settings.usesTls() ? context(settings) : null;
   }
 

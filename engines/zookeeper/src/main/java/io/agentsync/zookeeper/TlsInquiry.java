@@ -10,8 +10,8 @@ import org.apache.zookeeper.common.X509Exception;
 
 /**
  * Finds out whether TLS is why a client has no connection. ZooKeeper's client only logs a failed
- * handshake and retries, so the servers are probed once a call has waited a while for a
- * connection. A connected client never probes.
+ * handshake and retries, so the servers are probed once a call has waited a while for a connection.
+ * A connected client never probes.
  */
 final class TlsInquiry {
 
