@@ -30,7 +30,7 @@ final class TestKeys {
     keytool(
         key,
         "-genkeypair -keyalg EC -alias old -signer mykey -dname CN=old -startdate -3d -validity 1"
-            .split(" "));
+            .split(" ", -1));
     keytool(key, "-delete", "-alias", "mykey");
   }
 

@@ -215,7 +215,7 @@ class TlsTest {
             .endpointIdentificationAlgorithm("HTTPS")
             .build();
     TlsExchange exchange = new TlsExchange(asInNetty42, "localhost", server.port(), settings);
-    try (Socket socket = new Socket("127.0.0.1", server.port())) {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
       SSLException error =
           catchThrowableOfType(SSLException.class, () -> exchange.ask(socket, new byte[1], 1));
       assertThat(TlsFailure.of(otherName(), error, exchange, settings).remedy())
