@@ -369,6 +369,9 @@ class GuestProcessesTest {
               if (args[0].equals("hook and exit")) {
                 CompletableFuture.runAsync(() -> System.exit(3)).join();
               }
+              if (args[0].equals("hook and virtual exit")) {
+                Thread.startVirtualThread(() -> System.exit(3)).join();
+              }
               while (phases.members().contains("g")) {
                 until(() -> Files.exists(Path.of("go")));
                 phases.advanceWith("paid");
@@ -422,9 +425,10 @@ class GuestProcessesTest {
     assertThat(team.advance().excused()).containsExactly("g");
   }
 
-  @Test
-  void aProgramsOwnExitDoesNotWaitForItsGuest() throws Exception {
-    assertThat(javaGuest("hook and exit").waitFor(20, TimeUnit.SECONDS)).isTrue();
+  @ParameterizedTest
+  @ValueSource(strings = {"hook and exit", "hook and virtual exit"})
+  void aProgramsOwnExitDoesNotWaitForItsGuest(String way) throws Exception {
+    assertThat(javaGuest(way).waitFor(20, TimeUnit.SECONDS)).isTrue();
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -34,9 +35,17 @@ final class GuestShutdown {
     return all(stays.stream().map(it -> it.ended));
   }
 
-  /** Waits for a shutdown hook to ask guests to leave, and then until they have left. */
-  static void awaitHooks(List<GuestStay> stays, Ticker ticker) {
-    if (stays.isEmpty() || hasCalledExit()) {
+  /**
+   * Waits for a shutdown hook to ask guests to leave, and then until they have left.
+   *
+   * @param agents the threads that execute this process's agents
+   */
+  static void awaitHooks(List<GuestStay> stays, List<Thread> agents, Ticker ticker) {
+    List<Thread> virtual =
+        Stream.concat(agents.stream(), stays.stream().flatMap(it -> it.thread().stream()))
+            .filter(Thread::isVirtual)
+            .toList();
+    if (stays.isEmpty() || hasCalledExit(virtual)) {
       return;
     }
     List<GuestStay> able = stays.stream().filter(GuestShutdown::canWork).toList();
@@ -61,7 +70,7 @@ final class GuestShutdown {
     for (GuestStay stay : leaving) {
       while (!stay.ended.isDone()
           && canWork(stay)
-          && !hasCalledExit()
+          && !hasCalledExit(virtual)
           && (stay.leavingBy.join().isAlive()
               || ticker.nanos() - start < stay.lease.timeout().toNanos())) {
         Threads.await(POLL.toNanos(), stay.ended);
@@ -83,12 +92,24 @@ final class GuestShutdown {
   /**
    * Returns whether the program has called {@code System.exit}, which a signal does not. That
    * thread never returns, and a guest or its team may be waiting for it.
+   *
+   * @param virtual the virtual threads that are known, since the JVM lists only platform threads
    */
-  private static boolean hasCalledExit() {
-    return Thread.getAllStackTraces().values().stream()
+  private static boolean hasCalledExit(List<Thread> virtual) {
+    boolean shuttingDown = StoreHandle.isJvmShuttingDown();
+    List<StackTraceElement[]> stacks = new ArrayList<>(Thread.getAllStackTraces().values());
+    // A signal and the end of the last thread both run the hooks on a platform thread.
+    if (shuttingDown && !includes(stacks, "java.lang.Shutdown", "runHooks")) {
+      return true;
+    }
+    virtual.forEach(it -> stacks.add(it.getStackTrace()));
+    return includes(stacks, Runtime.class.getName(), "exit");
+  }
+
+  private static boolean includes(List<StackTraceElement[]> stacks, String type, String method) {
+    return stacks.stream()
         .flatMap(Stream::of)
-        .anyMatch(it ->
-            it.getClassName().equals(Runtime.class.getName()) && it.getMethodName().equals("exit"));
+        .anyMatch(it -> it.getClassName().equals(type) && it.getMethodName().equals(method));
   }
 
   private static CompletableFuture<?> all(Stream<? extends CompletableFuture<?>> futures) {

@@ -128,6 +128,13 @@ final class OngoingWork {
     }
   }
 
+  private List<Thread> agentThreads() {
+    return owners.keySet().stream()
+        .flatMap(
+            it -> it instanceof AgentLease lease ? lease.blockThread().stream() : Stream.empty())
+        .toList();
+  }
+
   /** Withdraws all work. */
   void close() {
     closed = true;
@@ -144,7 +151,8 @@ final class OngoingWork {
     List<GuestStay> stays = guests.stays();
     if (!stays.isEmpty()) {
       var _ = GuestShutdown.leave(stays.stream().filter(this::hasGrace).toList());
-      GuestShutdown.awaitHooks(stays.stream().filter(it -> !hasGrace(it)).toList(), ticker);
+      GuestShutdown.awaitHooks(
+          stays.stream().filter(it -> !hasGrace(it)).toList(), agentThreads(), ticker);
     }
     Threads.await(
         TO_DELIVER.toNanos(),
