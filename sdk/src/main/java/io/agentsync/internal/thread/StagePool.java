@@ -32,7 +32,7 @@ public final class StagePool implements Executor {
   private static final int QUICK_TASKS = 10;
 
   private static final String NAME = "agent-sync-stages";
-  private static final ThreadLocal<Stage> CURRENT = new ThreadLocal<>();
+  private static final ScopedValue<Stage> CURRENT = ScopedValue.newInstance();
 
   /** The pool of the whole JVM. */
   public static final StagePool SHARED =
@@ -71,8 +71,9 @@ public final class StagePool implements Executor {
 
   /** Returns the task that the calling thread is running, if it is a thread of such a pool. */
   public static Optional<Stage> current() {
-    return owns(Thread.currentThread().getName())
-        ? Optional.ofNullable(CURRENT.get())
+    // The subtasks of a StructuredTaskScope inherit the value.
+    return CURRENT.isBound() && Thread.currentThread().equals(CURRENT.get().thread)
+        ? Optional.of(CURRENT.get())
         : Optional.empty();
   }
 
@@ -124,13 +125,13 @@ public final class StagePool implements Executor {
 
   private static void run(Runnable task) {
     Stage stage = new Stage();
-    CURRENT.set(stage);
     try {
       // A stage may change the loader, which an idle thread must not keep.
-      Threads.withLoader(StagePool.class.getClassLoader(), () -> LimitedPool.run(task));
+      Threads.withLoader(
+          StagePool.class.getClassLoader(),
+          () -> ScopedValue.where(CURRENT, stage).run(() -> LimitedPool.run(task)));
     } finally {
       stage.thread = null;
-      CURRENT.remove();
       // One agent's interrupt must not reach the stage of another.
       var _ = Thread.interrupted();
     }
