@@ -7,6 +7,7 @@
 @SuppressWarnings("module") // sync-diag is a single jar with no module descriptor.
 module io.agentsync {
   requires static java.management;
+  requires static jdk.management;
   requires static transitive org.jspecify;
   requires org.slf4j;
   requires tools.jackson.core;

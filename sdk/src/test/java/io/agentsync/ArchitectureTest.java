@@ -344,6 +344,9 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideOutsideOfPackage(DIRECTORY)
+          .and()
+          // The JVM writes its list of all threads only to a file.
+          .doNotHaveSimpleName("FullDump")
           .should()
           .accessTargetWhere(writesFiles().or(usesLegacyFiles()))
           .orShould()

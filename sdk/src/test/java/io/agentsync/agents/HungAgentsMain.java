@@ -33,15 +33,21 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Runs agents that hang, each on a thread with the agent's name. The arguments are a directory and
- * the names of the agents, which say how they hang.
+ * the names of the agents, which say how they hang. With {@code -Dvirtual}, the threads are
+ * virtual, and {@code -Didle} adds that many idle virtual threads.
  */
 public final class HungAgentsMain {
 
   private static final Duration LONG = Duration.ofMinutes(10);
 
+  private static final boolean VIRTUAL = System.getProperty("virtual") != null;
+
   private static final Object PLAN = new Object();
   private static final Object JOB = new Object();
   private static final Phaser MONITORS_TAKEN = new Phaser(3);
+  private static final List<ReentrantLock> LOCKS =
+      List.of(new ReentrantLock(), new ReentrantLock());
+  private static final Phaser LOCKS_TAKEN = new Phaser(2);
 
   private static volatile List<long[]> hoard = new ArrayList<>();
   private static volatile Object[] chain;
@@ -57,24 +63,35 @@ public final class HungAgentsMain {
   public static void main(String[] args) throws Exception {
     directory = Path.of(args[0]);
     sync = AgentSynchronizer.open(directory.resolve("store"));
+    for (int i = 0; i < Integer.getInteger("idle", 0); i++) {
+      Thread.startVirtualThread(unchecked(() -> Thread.sleep(LONG)));
+    }
     for (String name : List.of(args).subList(1, args.length)) {
-      Runnable agent = unchecked(() -> hang(sync.agent(name).with("absent").join()));
-      if (name.startsWith("virtual")) {
+      Runnable agent =
+          name.equals("saver") || name.equals("publisher")
+              ? unchecked(() ->
+                  sync.agent(name).with("saver", "publisher").run(HungAgentsMain::waitInACycle))
+              : unchecked(() -> hang(sync.agent(name).with("absent").join()));
+      if (name.startsWith("unnamed")) {
         Thread.startVirtualThread(agent);
       } else if (name.startsWith("pooled")) {
-        ExecutorService pool = Executors.newFixedThreadPool(1, it -> new Thread(it, "agents-1"));
+        ExecutorService pool = Executors.newFixedThreadPool(1, thread("agents-1").factory());
         pool.execute(agent);
       } else if (name.startsWith("forked")) {
         ForkJoinPool.commonPool().execute(agent);
       } else {
-        new Thread(agent, name).start();
+        thread(name).start(agent);
       }
     }
     Thread.sleep(LONG.toMillis());
   }
 
+  private static Thread.Builder thread(String name) {
+    return (VIRTUAL ? Thread.ofVirtual() : Thread.ofPlatform()).name(name);
+  }
+
   private static void hang(Agent agent) throws Exception {
-    switch (agent.name().replaceFirst("^(virtual|pooled|forked)-", "")) {
+    switch (agent.name().replaceFirst("^(unnamed|pooled|forked)-", "")) {
       case "http" -> Http.send(muteServer());
       case "url" -> muteServer().toURL().openConnection(Proxy.NO_PROXY).getInputStream();
       case "socket" ->
@@ -109,7 +126,7 @@ public final class HungAgentsMain {
         }
       }
       case "monitors" -> {
-        new Thread(() -> takeMonitors(JOB, PLAN), "reaper").start();
+        thread("reaper").start(() -> takeMonitors(JOB, PLAN));
         takeMonitors(PLAN, JOB);
       }
       case "behind" -> {
@@ -118,11 +135,14 @@ public final class HungAgentsMain {
           agent.doing("unreachable");
         }
       }
+      case "left" -> takeLocks(LOCKS);
+      case "right" -> takeLocks(LOCKS.reversed());
+      case "held" -> waitForAMonitorOf(Thread.ofVirtual().name("holder"));
       case "locks" -> crossLocks(ReentrantLock::lock);
       case "trylock" -> crossLocks(lock -> lock.tryLock(10, TimeUnit.MINUTES));
       case "meet" -> agent.at(agent.name()).within(LONG).meet();
       case "async" -> agent.at(agent.name()).within(LONG).meetAsync().get();
-      case "handover" -> new Thread(unchecked(() -> takeOver(agent)), "successor").start();
+      case "handover" -> thread("successor").start(unchecked(() -> takeOver(agent)));
       case "gc" -> {
         for (int i = 0; i < 300_000; i++) {
           hoard.add(new long[1]);
@@ -160,6 +180,13 @@ public final class HungAgentsMain {
         null);
   }
 
+  private static void waitInACycle(Agent agent) throws Exception {
+    if (agent.name().equals("saver")) {
+      Thread.startVirtualThread(unchecked(() -> Thread.sleep(LONG)));
+    }
+    agent.at(agent.name().equals("saver") ? "left" : "right").within(LONG).meetAsync().get();
+  }
+
   private static void takeOver(Agent agent) throws InterruptedException {
     agent.doing("continuing");
     Thread.sleep(LONG.toMillis());
@@ -171,6 +198,30 @@ public final class HungAgentsMain {
       synchronized (second) {
         throw new AssertionError("not deadlocked");
       }
+    }
+  }
+
+  @SuppressWarnings("LockNotBeforeTry") // The locks are meant to stay taken.
+  private static void takeLocks(List<ReentrantLock> locks) {
+    locks.getFirst().lock();
+    LOCKS_TAKEN.arriveAndAwaitAdvance();
+    locks.getLast().lock();
+  }
+
+  private static void waitForAMonitorOf(Thread.Builder holder) {
+    Object monitor = new Object();
+    Phaser taken = new Phaser(2);
+    Work hold =
+        () -> {
+          synchronized (monitor) {
+            taken.arriveAndAwaitAdvance();
+            Thread.sleep(LONG);
+          }
+        };
+    holder.start(unchecked(hold));
+    taken.arriveAndAwaitAdvance();
+    synchronized (monitor) {
+      throw new AssertionError("not blocked");
     }
   }
 
@@ -190,7 +241,7 @@ public final class HungAgentsMain {
           taken.arriveAndAwaitAdvance();
           mine.lock();
         };
-    new Thread(unchecked(rival), "rival").start();
+    Thread.ofPlatform().name("rival").start(unchecked(rival));
     taken.arriveAndAwaitAdvance();
     locking.take(theirs);
   }

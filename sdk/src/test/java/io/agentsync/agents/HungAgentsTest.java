@@ -2,8 +2,11 @@ package io.agentsync.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.model.AgentActivity;
+import io.agentsync.model.Cause;
+import io.agentsync.model.Severity;
 import io.agentsync.model.ThreadEvidence;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -27,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Agents hang in another JVM, and this one reads from the store what they are doing. */
+/** Agents hang in other JVMs, and this one reads from the store what they are doing. */
 @Tag("needs-time")
 @Timeout(120)
 @DisabledOnOs(OS.WINDOWS)
@@ -36,7 +39,10 @@ class HungAgentsTest {
   private static final String OWN_CODE = "HungAgentsMain\\S+\\(HungAgentsMain.java:\\d+\\)";
 
   private static FileChannel lockFile;
-  private static Jvm shared;
+  private static Both shared;
+
+  /** Has more virtual threads than a regular dump may have. */
+  private static Jvm crowded;
 
   @TempDir private Path directory;
 
@@ -46,18 +52,30 @@ class HungAgentsTest {
         FileChannel.open(
             directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     lockFile.lock();
+    String agents =
+        "http url socket future queue latch process pipe stdin file sleep poll monitors behind held"
+            + " locks left right trylock return handover pooled-meet pooled-async pooled-return"
+            + " forked-meet stage derived unnamed-sleep saver publisher";
+    String commonPool = "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2";
+    Path other = Files.createDirectory(directory.resolve("virtual"));
+    Files.createLink(other.resolve("lock"), directory.resolve("lock"));
     shared =
+        new Both(
+            new Jvm(directory, agents, commonPool),
+            new Jvm(other, agents, commonPool, "-Dvirtual"));
+    crowded =
         new Jvm(
-            directory,
-            "http url socket future queue latch process pipe stdin file sleep poll monitors behind"
-                + " locks trylock return handover pooled-meet pooled-async pooled-return forked-meet"
-                + " stage derived",
-            "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2");
+            Files.createDirectory(directory.resolve("crowded")),
+            "monitors behind left right saver publisher",
+            "-Dvirtual",
+            "-Didle=6000");
   }
 
   @AfterAll
   static void stopAgents() throws Exception {
-    shared.close();
+    shared.platform().close();
+    shared.virtual().close();
+    crowded.close();
     lockFile.close();
   }
 
@@ -75,6 +93,7 @@ class HungAgentsTest {
     "file, is blocked on a lock in FileChannel.lock",
     "sleep, is blocked in Thread.sleep",
     "poll, is blocked in Thread.sleep",
+    "left, is deadlocked with thread right in ReentrantLock.lock",
     "locks, is deadlocked with thread rival in ReentrantLock.lock",
     "trylock, is blocked on a lock held by thread rival in ReentrantLock.tryLock"
   })
@@ -84,7 +103,7 @@ class HungAgentsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"stdin, System.in.read|BufferedReader.readLine", "pipe, \\w+InputStream.read"})
+  @CsvSource({"stdin, System.in.read", "pipe, ProcessPipeInputStream.read"})
   void namesTheStreamThatIsBeingRead(String agent, String call) throws Exception {
     shared.awaitDescription(
         agent, ".* is blocked in (%s), called from %s".formatted(call, OWN_CODE));
@@ -98,6 +117,29 @@ class HungAgentsTest {
   @Test
   void reportsAThreadThatWaitsBehindADeadlock() throws Exception {
     shared.awaitDescription("behind", ".* held by the deadlocked thread monitors in " + OWN_CODE);
+  }
+
+  @Test
+  void namesTheVirtualThreadThatHoldsAMonitor() throws Exception {
+    shared.awaitDescription("held", ".* is blocked on a lock held by thread holder in " + OWN_CODE);
+  }
+
+  @Test
+  void reportsDeadlocksBesideManyVirtualThreads() throws Exception {
+    crowded.awaitDescription("left", ".* is deadlocked with thread right in .*");
+    crowded.awaitDescription("monitors", ".* is deadlocked with thread reaper in .*");
+  }
+
+  @Test
+  void seesTheWorkOfAVirtualThreadDuringAWait() throws Exception {
+    shared.platform().awaitCause("one of them is still working");
+    shared.virtual().awaitCause("one of them is still working");
+  }
+
+  @Test
+  void besideManyVirtualThreadsADeadlockOfWaitsIsOnlyPossible() throws Exception {
+    assertThat(crowded.awaitCause("virtual threads that could not be examined").severity())
+        .isEqualTo(Severity.INFO);
   }
 
   @Test
@@ -123,8 +165,10 @@ class HungAgentsTest {
     "forked-meet, ForkJoinPool.commonPool"
   })
   void namesThePoolOfAnAgentThatWaitsAtASyncPoint(String agent, String pool) throws Exception {
-    assertThat(shared.await(agent, it -> it.state() == ThreadEvidence.State.AT_SYNC_POINT).pool())
-        .contains(pool);
+    for (Jvm jvm : List.of(shared.platform(), shared.virtual())) {
+      assertThat(jvm.await(agent, it -> it.state() == ThreadEvidence.State.AT_SYNC_POINT).pool())
+          .contains(pool);
+    }
   }
 
   @ParameterizedTest
@@ -155,17 +199,22 @@ class HungAgentsTest {
   }
 
   @Test
-  void readsTheStacksOfVirtualThreads() throws Exception {
-    try (Jvm jvm = new Jvm(directory, "virtual-http virtual-sleep")) {
-      jvm.awaitDescription("virtual-http", "its thread #\\d+ .* network in HttpClient.send.*");
-      jvm.awaitDescription(
-          "virtual-sleep", ".* is blocked in Thread.sleep, called from " + OWN_CODE);
+  void namesAVirtualThreadWithoutANameByItsNumber() throws Exception {
+    shared.awaitDescription("unnamed-sleep", "its thread #\\d+ is blocked in Thread.sleep.*");
+  }
+
+  /** The same agents on platform threads and on virtual threads, which get the same answers. */
+  private record Both(Jvm platform, Jvm virtual) {
+    void awaitDescription(String agent, String pattern) throws Exception {
+      platform.awaitDescription(agent, pattern);
+      virtual.awaitDescription(agent, pattern);
     }
   }
 
   private static final class Jvm implements AutoCloseable {
     private final Process process;
     private final Path output;
+    private final Path store;
     private final SynchronizedAgentRegistry registry;
 
     Jvm(Path directory, String agents, String... options) throws IOException {
@@ -179,11 +228,25 @@ class HungAgentsTest {
       ProcessBuilder builder = new ProcessBuilder(command);
       builder.environment().remove("AGENT_SYNC_SAMPLING");
       process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
-      registry = SynchronizedAgentRegistry.open(directory.resolve("store"));
+      store = directory.resolve("store");
+      registry = SynchronizedAgentRegistry.open(store);
     }
 
     void awaitDescription(String agent, String pattern) throws Exception {
       await(agent, it -> it.describe().matches(pattern));
+    }
+
+    Cause awaitCause(String words) throws InterruptedException {
+      try (AgentSynchronizer sync = AgentSynchronizer.open(store)) {
+        while (true) {
+          for (Cause cause : sync.diagnoseAll().causes()) {
+            if (cause.toString().contains(words)) {
+              return cause;
+            }
+          }
+          Thread.sleep(200);
+        }
+      }
     }
 
     ThreadEvidence await(String agent, Predicate<ThreadEvidence> expected) throws Exception {

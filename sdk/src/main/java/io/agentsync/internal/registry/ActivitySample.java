@@ -43,7 +43,9 @@ public record ActivitySample(
     /** It is blocked on that future, and no thread that the agent has started is working. */
     IN_WAIT,
     /** It or such a thread is working, so the agent may still arrive at another sync point. */
-    ELSEWHERE
+    ELSEWHERE,
+    /** It is not known to be working, but virtual threads that could not be examined may be. */
+    UNSEEN
   }
 
   /** Creates a sample that says nothing about what can be measured, or about a pending future. */

@@ -191,9 +191,13 @@ final class AgentWatch {
       return;
     }
     if (background == null) {
-      background = new BackgroundWatch();
+      background = new BackgroundWatch(new VirtualWork(started.virtual::ids));
     }
     background.check(started.among(others), probe);
+  }
+
+  Optional<VirtualWork> virtualWork() {
+    return Optional.ofNullable(background).map(it -> it.virtual);
   }
 
   /** Adds the threads of which only a dump can tell what they are doing during a wait. */
@@ -267,8 +271,7 @@ final class AgentWatch {
         sampling
             && !isProgressing()
             && thread.isAlive()
-            && (!calls.waiting()
-                || (!waitExamined && thread != outsideOfPools && !thread.isVirtual()));
+            && (!calls.waiting() || (!waitExamined && thread != outsideOfPools));
     return needed ? Optional.of(thread) : Optional.empty();
   }
 
@@ -326,9 +329,7 @@ final class AgentWatch {
     if (executing == null) {
       return ExecutingThread.UNKNOWN;
     }
-    return background != null && background.isWorking()
-        ? ExecutingThread.ELSEWHERE
-        : executing.place();
+    return background == null ? executing.place() : background.place().orElse(executing.place());
   }
 
   private void whileProgressing(int gcPercent) {

@@ -1,9 +1,11 @@
 package io.agentsync.internal.sampling;
 
+import io.agentsync.internal.registry.ActivitySample.ExecutingThread;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -23,6 +25,8 @@ final class BackgroundWatch {
   /** What a dump has shown, and the thread's CPU time just before it. */
   private record Seen(boolean working, long cpuNanos) {}
 
+  final VirtualWork virtual;
+
   private final Map<Thread, Seen> seen = new HashMap<>();
   private Map<Thread, Long> cpuNanos = Map.of();
   private boolean examined;
@@ -33,7 +37,11 @@ final class BackgroundWatch {
   /** Doubles whenever the work resumes, so that the writes end for a task that keeps returning. */
   private long graceRounds;
 
-  /** Takes the threads that are alive, without pausing them, once in each round. */
+  BackgroundWatch(VirtualWork virtual) {
+    this.virtual = virtual;
+  }
+
+  /** Takes the platform threads that are alive, without pausing them, once in each round. */
   void check(List<Thread> threads, ThreadProbe probe) {
     cpuNanos = new HashMap<>();
     threads.forEach(it -> cpuNanos.put(it, probe.cpuNanos(it)));
@@ -66,7 +74,9 @@ final class BackgroundWatch {
       }
     });
     examined |= !cpuNanos.isEmpty();
-    if (seen.size() < cpuNanos.size() || seen.values().stream().anyMatch(Seen::working)) {
+    if (seen.size() < cpuNanos.size()
+        || seen.values().stream().anyMatch(Seen::working)
+        || virtual.state() == VirtualWork.State.WORKING) {
       if (hasWorked && !working) {
         graceRounds = Math.max(FIRST_GRACE_ROUNDS, graceRounds * 2);
       }
@@ -78,7 +88,13 @@ final class BackgroundWatch {
     }
   }
 
-  boolean isWorking() {
-    return working;
+  /** Returns where the agent is, if these threads decide that. */
+  Optional<ExecutingThread> place() {
+    if (working) {
+      return Optional.of(ExecutingThread.ELSEWHERE);
+    }
+    return virtual.state() == VirtualWork.State.UNSEEN
+        ? Optional.of(ExecutingThread.UNSEEN)
+        : Optional.empty();
   }
 }

@@ -47,7 +47,7 @@ final class BusyThreads {
   }
 
   /** Takes a reading if one is due, and returns the names of some of the busy threads. */
-  List<String> names(ThreadProbe probe, Set<Thread> ofAgents, long now) {
+  List<String> names(ThreadProbe probe, Set<Long> ofAgents, long now) {
     if (now - readAt < pause && pause > 0) {
       return names;
     }
@@ -56,15 +56,17 @@ final class BusyThreads {
     List<String> busy = new ArrayList<>();
     double total = 0;
     for (Thread thread : threads) {
-      long reading = ofAgents.contains(thread) ? ThreadProbe.UNKNOWN : probe.cpuNanos(thread);
+      long reading =
+          ofAgents.contains(thread.threadId()) ? ThreadProbe.UNKNOWN : probe.cpuNanos(thread);
       if (reading != ThreadProbe.UNKNOWN) {
         readings.put(thread.threadId(), reading);
         // A thread without an earlier reading has started since then.
         long used = reading - cpuNanos.getOrDefault(thread.threadId(), 0L);
         double share = (double) used / (now - readAt);
-        if (measuring && share >= LEAST_SHARE) {
+        ThreadRef running = measuring && share >= LEAST_SHARE ? probe.runningOn(thread) : null;
+        if (running != null && !ofAgents.contains(running.id())) {
           total += share;
-          busy.add(ThreadDump.nameOf(thread));
+          busy.add(running.name());
         }
       }
     }

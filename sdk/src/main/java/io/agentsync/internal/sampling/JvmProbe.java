@@ -1,14 +1,13 @@
 package io.agentsync.internal.sampling;
 
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Inspects this JVM's threads. It uses {@link ManagementProbe} where it can, and otherwise reports
- * only states and stacks: for virtual threads, and in a runtime without {@code java.management}.
+ * Inspects this JVM's threads. It uses {@link ManagementProbe}, or reports only states and stacks
+ * in a runtime without {@code java.management}.
  */
 final class JvmProbe implements ThreadProbe {
 
@@ -40,34 +39,20 @@ final class JvmProbe implements ThreadProbe {
   }
 
   @Override
-  public Map<Thread, ThreadDump> dump(Set<Thread> threads) {
-    Map<Thread, ThreadDump> dumps = new HashMap<>();
-    Set<Thread> platform = new HashSet<>();
-    for (Thread thread : threads) {
-      if (thread.isVirtual()) {
-        // No dump includes virtual threads, but reading one does not pause the others.
-        add(dumps, thread, thread.getStackTrace());
-      } else {
-        platform.add(thread);
-      }
-    }
-    if (platform.isEmpty()) {
-      return dumps;
-    }
+  public ThreadRef runningOn(Thread thread) {
     ThreadProbe probe = management();
-    if (probe != null) {
-      dumps.putAll(probe.dump(platform));
-    } else {
-      Map<Thread, StackTraceElement[]> stacks = Thread.getAllStackTraces();
-      platform.forEach(thread -> add(dumps, thread, stacks.get(thread)));
-    }
-    return dumps;
+    return probe == null ? ThreadRef.of(thread) : probe.runningOn(thread);
   }
 
-  private static void add(
-      Map<Thread, ThreadDump> dumps, Thread thread, StackTraceElement @Nullable [] stack) {
-    if (stack != null && stack.length > 0) {
-      dumps.put(thread, ThreadDump.of(thread, stack));
-    }
+  @Override
+  public Map<Thread, ThreadDump> dump(Set<Thread> threads) {
+    ThreadProbe probe = management();
+    return probe == null ? ThreadDump.ofEach(threads.stream()) : probe.dump(threads);
+  }
+
+  @Override
+  public Optional<Map<Long, ThreadDump>> dumpVirtual(Set<Long> ids) {
+    ThreadProbe probe = management();
+    return probe == null ? Optional.empty() : probe.dumpVirtual(ids);
   }
 }

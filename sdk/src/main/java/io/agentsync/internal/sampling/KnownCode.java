@@ -79,6 +79,7 @@ enum KnownCode {
       java.util.concurrent.CountDownLatch.await java.util.concurrent.ExecutorCompletionService.
       java.util.concurrent.ThreadPoolExecutor.awaitTermination
       java.util.concurrent.ForkJoinPool.awaitTermination java.lang.Thread.join
+      java.util.concurrent.StructuredTaskScope
       """),
 
   /** The locks that a thread waits for without being {@code BLOCKED}. */
@@ -105,7 +106,14 @@ enum KnownCode {
   TIMED_PARK("java.util.concurrent.locks.LockSupport.parkNanos"),
 
   /** An asynchronous task, which may be a method reference and then has no frame of its own. */
-  ASYNC_TASK("java.util.concurrent.CompletableFuture$Async java.util.concurrent.FutureTask.run"),
+  ASYNC_TASK(
+      """
+      java.util.concurrent.CompletableFuture$Async java.util.concurrent.FutureTask.run
+      java.util.concurrent.StructuredTaskScopeImpl$SubtaskImpl.run
+      """),
+
+  /** Where a virtual thread has left its carrier, and stays until it gets one again. */
+  UNMOUNTED("java.lang.VirtualThread.park"),
 
   /** An event loop that is waiting for any of its connections. */
   SELECT("sun.nio.ch.SelectorImpl."),

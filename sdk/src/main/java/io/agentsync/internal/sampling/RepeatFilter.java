@@ -43,7 +43,7 @@ final class RepeatFilter {
             evidence.busyThreads().isEmpty());
     stay = place.equals(previous) ? stay + 1 : 1;
     previous = place;
-    boolean blocked = StackReader.endsInNativeCall(evidence);
+    boolean blocked = StackReader.endsInBlockingCall(evidence);
     if (place.equals(current)) {
       // The first dump may have caught the thread on its way to where it then blocks.
       boolean settled = blocked && !currentBlocked;

@@ -8,6 +8,7 @@ import io.agentsync.model.ThreadEvidence.State;
 import io.agentsync.model.text.FreeText;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -31,23 +32,34 @@ final class StackReader {
 
   /** The public types behind the JDK's implementation classes. */
   private static final Map<String, String> PUBLIC_NAMES =
+      Map.ofEntries(
+          Map.entry("jdk.internal.net.http.HttpClientFacade", "HttpClient"),
+          Map.entry("jdk.internal.net.http.HttpClientImpl", "HttpClient"),
+          Map.entry("sun.net.www.protocol.https.HttpsURLConnectionImpl", "HttpsURLConnection"),
+          Map.entry("sun.nio.ch.FileChannelImpl", "FileChannel"),
+          Map.entry("sun.nio.ch.SocketChannelImpl", "SocketChannel"),
+          Map.entry("sun.nio.ch.SelectorImpl", "Selector"),
+          Map.entry("java.lang.ProcessImpl", "Process"),
+          Map.entry("java.util.concurrent.FutureTask", "Future"),
+          Map.entry("java.util.concurrent.ThreadPerTaskExecutor", "ExecutorService"),
+          Map.entry("java.util.concurrent.StructuredTaskScopeImpl", "StructuredTaskScope"),
+          Map.entry("io.agentsync.internal.session.AwaitedFuture", "CompletableFuture"));
+
+  private static final String READING_FROM_CHILD = "ProcessPipeInputStream.read";
+
+  /** The streams that say more than the reader or writer that the application has called. */
+  private static final Map<String, String> STREAMS =
       Map.of(
-          "jdk.internal.net.http.HttpClientFacade", "HttpClient",
-          "jdk.internal.net.http.HttpClientImpl", "HttpClient",
-          "sun.net.www.protocol.https.HttpsURLConnectionImpl", "HttpsURLConnection",
-          "sun.nio.ch.FileChannelImpl", "FileChannel",
-          "sun.nio.ch.SocketChannelImpl", "SocketChannel",
-          "sun.nio.ch.SelectorImpl", "Selector",
-          "java.lang.ProcessImpl", "Process",
-          "java.util.concurrent.FutureTask", "Future",
-          "io.agentsync.internal.session.AwaitedFuture", "CompletableFuture");
+          "java.lang.System$In", "System.in.read",
+          "java.lang.Process$PipeInputStream", READING_FROM_CHILD,
+          "java.lang.Process$PipeOutputStream", "ProcessPipeOutputStream.write");
 
   private StackReader() {}
 
   /** Returns the evidence about a thread that does not need to be dumped. */
   static ThreadEvidence withoutStack(Thread thread, State state, int gcPercent) {
     return new ThreadEvidence(
-        shorten(ThreadDump.nameOf(thread)),
+        shorten(ThreadRef.of(thread).name()),
         state,
         Optional.empty(),
         Optional.empty(),
@@ -69,7 +81,7 @@ final class StackReader {
     return new ThreadEvidence(
         shorten(dump.name()),
         state(dump, inLibrary, mayBeComputing),
-        dump.stream().or(() -> call(inLibrary, own.isPresent()).map(StackReader::method)),
+        streamIn(inLibrary).or(() -> call(inLibrary, own.isPresent()).map(StackReader::method)),
         own.map(frame -> method(frame) + position(frame)),
         stack.stream().limit(MOST_FRAMES).map(StackReader::qualified).toList(),
         dump.lockOwners().stream().limit(MOST_OWNERS).map(StackReader::shorten).toList(),
@@ -77,6 +89,13 @@ final class StackReader {
             ? Optional.of(poolOf(shorten(dump.name())))
             : Optional.empty(),
         gcPercent);
+  }
+
+  private static Optional<String> streamIn(List<StackTraceElement> call) {
+    return call.stream()
+        .map(it -> STREAMS.get(it.getClassName()))
+        .filter(Objects::nonNull)
+        .findFirst();
   }
 
   /** Returns the frames of the library call that the thread is in. */
@@ -147,7 +166,7 @@ final class StackReader {
       case WAITING ->
           dump.state() == Thread.State.RUNNABLE
               || isOtherWork(dump)
-              || (!call.isEmpty() && KnownCode.TIMED_PARK.includes(call.get(call.size() - 1)));
+              || (!call.isEmpty() && KnownCode.TIMED_PARK.includes(call.getLast()));
       default -> false;
     };
   }
@@ -156,8 +175,10 @@ final class StackReader {
     if (dump.state() == Thread.State.BLOCKED || dump.stack().isEmpty()) {
       return false;
     }
-    StackTraceElement top = dump.stack().get(0);
-    if (dump.state() != Thread.State.RUNNABLE) {
+    StackTraceElement top = dump.stack().getFirst();
+    if (KnownCode.UNMOUNTED.includes(top)) {
+      return false;
+    } else if (dump.state() != Thread.State.RUNNABLE) {
       // A virtual thread's state is read after its stack, and no thread parks in its own code.
       return !top.isNativeMethod() && !KnownCode.LIBRARY.includes(top);
     }
@@ -191,7 +212,8 @@ final class StackReader {
 
   private static String poolOf(String thread) {
     String pool = WORKER_NUMBER.matcher(thread).replaceFirst("");
-    return pool.isEmpty() ? thread : pool;
+    // Threads without names do not tell which pool they are in.
+    return pool.isEmpty() && !thread.startsWith("#") ? thread : pool;
   }
 
   /** Returns a name such as {@code HttpClient.send}. */
@@ -224,15 +246,16 @@ final class StackReader {
     return isInOurCall || isIdle ? WaitsFor.OTHERS : WaitsFor.NOBODY;
   }
 
-  /** Not every JVM shows whether a thread reads {@code System.in}, and a child may inherit that. */
+  /** There are other ways to read the standard input than {@code System.in}, or to pass it on. */
   private static boolean mayWaitForInput(ThreadEvidence seen) {
     return seen.frames().stream().anyMatch(KnownCode.INPUT::includes)
-        && !seen.call().equals(Optional.of(ThreadDump.READING_FROM_CHILD));
+        && !seen.call().equals(Optional.of(READING_FROM_CHILD));
   }
 
-  /** Returns whether the innermost frame is native, as it is in a thread that is blocked. */
-  static boolean endsInNativeCall(ThreadEvidence evidence) {
-    return !evidence.frames().isEmpty() && evidence.frames().get(0).endsWith(NATIVE);
+  /** Returns whether the innermost frame is one in which a thread blocks. */
+  static boolean endsInBlockingCall(ThreadEvidence evidence) {
+    String innermost = evidence.frames().isEmpty() ? "" : evidence.frames().getFirst();
+    return innermost.endsWith(NATIVE) || KnownCode.UNMOUNTED.includes(innermost);
   }
 
   private static String position(StackTraceElement frame) {

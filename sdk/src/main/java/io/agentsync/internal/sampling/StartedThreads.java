@@ -32,6 +32,9 @@ final class StartedThreads {
   /** A thread may not have been started yet while its marker is among this many latest IDs. */
   private static final int RECENT_IDS = 2_000;
 
+  /** Reaches from our code to the constructor that has called that of {@code Thread}. */
+  private static final int CONSTRUCTOR_FRAMES = 9;
+
   /**
    * The value is weak and a type of the JDK, so a thread that outlives us keeps no class loader.
    */
@@ -41,14 +44,16 @@ final class StartedThreads {
         protected @Nullable WeakReference<StartedThreads> childValue(
             @Nullable WeakReference<StartedThreads> ofParent) {
           StartedThreads owner = ofParent == null ? null : ofParent.get();
-          if (owner != null) {
-            owner.add(new Thread(null, null, "", 0, false).threadId());
-          }
-          return ofParent;
+          return owner == null ? ofParent : owner.addChild();
         }
       };
 
+  final StartedVirtualThreads<WeakReference<StartedThreads>> virtual =
+      new StartedVirtualThreads<>();
+
+  /** The markers of platform threads. */
   private final NavigableSet<Long> markers = new TreeSet<>();
+
   private final Set<Thread> inStages = ConcurrentHashMap.newKeySet();
   private final Set<Thread> busyBefore = busyInCommonPool();
   private int limit = RECENT_IDS;
@@ -72,10 +77,13 @@ final class StartedThreads {
   }
 
   synchronized boolean isEmpty() {
-    return markers.isEmpty() && inStages.isEmpty() && ForkJoinPool.commonPool().isQuiescent();
+    return markers.isEmpty()
+        && virtual.isEmpty()
+        && inStages.isEmpty()
+        && ForkJoinPool.commonPool().isQuiescent();
   }
 
-  /** Returns the threads that are alive, given those of the whole application. */
+  /** Returns the platform threads that are alive, given those of the whole application. */
   synchronized List<Thread> among(List<Thread> ofApplication) {
     return Stream.concat(
             ofApplication.stream()
@@ -86,6 +94,22 @@ final class StartedThreads {
         .toList();
   }
 
+  /** Notes the thread that the calling thread is constructing, and returns its value. */
+  private WeakReference<StartedThreads> addChild() {
+    long marker = ThreadRef.drawId();
+    WeakReference<StartedThreads> ofChild = new WeakReference<>(this);
+    if (virtual.isFull()) {
+      // Telling the kind of a thread takes longer than starting a virtual one.
+      add(marker);
+      return virtual.addToCrowd(ofChild);
+    } else if (isConstructingVirtualThread()) {
+      virtual.add(marker - 1, ofChild);
+    } else {
+      add(marker);
+    }
+    return ofChild;
+  }
+
   private synchronized void add(long marker) {
     markers.add(marker);
     if (markers.size() > limit) {
@@ -94,6 +118,14 @@ final class StartedThreads {
       markers.headSet(marker - RECENT_IDS).retainAll(alive);
       limit = markers.size() + RECENT_IDS;
     }
+  }
+
+  private static boolean isConstructingVirtualThread() {
+    return StackWalker.getInstance(Set.of(StackWalker.Option.DROP_METHOD_INFO), CONSTRUCTOR_FRAMES)
+        .walk(frames ->
+            frames
+                .limit(CONSTRUCTOR_FRAMES)
+                .anyMatch(it -> it.getClassName().equals("java.lang.BaseVirtualThread")));
   }
 
   /** An idle thread of a pool is parked on that pool. */

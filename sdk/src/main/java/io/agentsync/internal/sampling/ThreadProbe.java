@@ -3,6 +3,7 @@ package io.agentsync.internal.sampling;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** What the JVM can tell about its threads. */
@@ -32,6 +33,15 @@ interface ThreadProbe {
         .toList();
   }
 
+  /** Returns the virtual thread that a platform thread is carrying, or else that thread itself. */
+  ThreadRef runningOn(Thread thread);
+
   /** Dumps all the given threads in one pause, and omits those that have ended. */
   Map<Thread, ThreadDump> dump(Set<Thread> threads);
+
+  /**
+   * Dumps virtual threads of which only the IDs are known, and omits those that are not running.
+   * Returns nothing if that is not possible, or would cost too much at present.
+   */
+  Optional<Map<Long, ThreadDump>> dumpVirtual(Set<Long> ids);
 }

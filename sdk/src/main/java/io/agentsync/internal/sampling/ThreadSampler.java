@@ -127,7 +127,7 @@ class ThreadSampler implements Runnable {
     requireMemory();
     List<AgentWatch> checked = new ArrayList<>(watches);
     Set<Thread> wanted = new HashSet<>();
-    Set<Thread> ofAgents = new HashSet<>();
+    Set<Long> ofAgents = new HashSet<>();
     boolean anyQuiet = false;
     boolean anyPausing = false;
     for (AgentWatch watch : checked) {
@@ -139,7 +139,7 @@ class ThreadSampler implements Runnable {
       watch.measure(probe, gcPercent);
       watch.threadToDump().ifPresent(wanted::add);
       anyPausing |= watch.isPausing();
-      ofAgents.add(watch.thread());
+      ofAgents.add(watch.thread().threadId());
     }
     checkBackgrounds(checked, ofAgents);
     Set<Thread> immediate = new HashSet<>();
@@ -169,13 +169,20 @@ class ThreadSampler implements Runnable {
   }
 
   /** Lists the application's threads once, and only if some agent needs them. */
-  private void checkBackgrounds(List<AgentWatch> checked, Set<Thread> ofAgents) {
+  private void checkBackgrounds(List<AgentWatch> checked, Set<Long> ofAgents) {
     List<Thread> others = new ArrayList<>();
     if (checked.stream().anyMatch(AgentWatch::dependsOnBackground)) {
       others.addAll(probe.applicationThreads());
-      others.removeAll(ofAgents);
+      others.removeIf(it -> ofAgents.contains(it.threadId()));
     }
     checked.forEach(it -> it.checkBackground(others, probe));
+    List<VirtualWork> virtual = checked.stream().flatMap(it -> it.virtualWork().stream()).toList();
+    virtual.forEach(it -> it.check(ofAgents));
+    if (virtual.stream().anyMatch(VirtualWork::needsDump)) {
+      Set<Long> ids = new HashSet<>();
+      virtual.forEach(it -> ids.addAll(it.ids()));
+      probe.dumpVirtual(ids).ifPresent(dumps -> virtual.forEach(it -> it.read(dumps)));
+    }
   }
 
   /** Does not wait for the next regular dump, because a wait needs only a few of these dumps. */

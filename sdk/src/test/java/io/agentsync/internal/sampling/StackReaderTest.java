@@ -113,6 +113,13 @@ class StackReaderTest {
         .hasSizeLessThan(330);
   }
 
+  @Test
+  void aVirtualThreadThatIsWaitingForACarrierIsNotComputing() {
+    List<String> stack = List.of("java.lang.VirtualThread.parkNanos", "Reviewer.poll");
+
+    assertThat(StackReader.isRunning(dump("#7", Thread.State.RUNNABLE, stack))).isFalse();
+  }
+
   private static ThreadEvidence read(String... methods) {
     return StackReader.read(dump("main", List.of(methods)), false, 0);
   }
@@ -123,7 +130,7 @@ class StackReaderTest {
 
   static ThreadDump dump(String thread, Thread.State state, List<String> methods) {
     List<StackTraceElement> stack = methods.stream().map(StackReaderTest::frame).toList();
-    return new ThreadDump(thread, state, stack, List.of(), false, Optional.empty());
+    return new ThreadDump(thread, state, stack);
   }
 
   private static StackTraceElement frame(String method) {

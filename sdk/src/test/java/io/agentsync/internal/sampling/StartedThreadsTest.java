@@ -2,11 +2,15 @@ package io.agentsync.internal.sampling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.ref.Reference;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Uses real threads, because the class relies on how the JDK numbers them. */
 class StartedThreadsTest {
@@ -28,6 +32,43 @@ class StartedThreadsTest {
     Thread after = new Thread("after");
 
     assertThat(started.among(List.of(before, own, after))).containsExactly(own);
+  }
+
+  @Test
+  void onlyTheVirtualThreadsAreKnownByTheirIds() {
+    Runnable end = started.followCallingThread();
+    Thread virtual = Thread.ofVirtual().unstarted(() -> {});
+    Thread platform = new Thread("platform");
+    end.run();
+
+    assertThat(started.virtual.ids()).contains(Set.of(virtual.threadId()));
+    assertThat(started.among(List.of(virtual, platform))).containsExactly(platform);
+  }
+
+  @Test
+  @Timeout(60)
+  void aVirtualThreadIsForgottenAfterItsEnd() throws InterruptedException {
+    Runnable end = started.followCallingThread();
+    Thread virtual = Thread.startVirtualThread(() -> {});
+    end.run();
+    virtual.join();
+
+    while (!started.virtual.isEmpty()) {
+      System.gc();
+      Thread.sleep(10);
+    }
+    assertThat(started.virtual.ids()).contains(Set.of());
+  }
+
+  @Test
+  void tooManyVirtualThreadsAreNotListed() {
+    Runnable end = started.followCallingThread();
+    List<Thread> threads =
+        Stream.generate(() -> Thread.ofVirtual().unstarted(() -> {})).limit(5_001).toList();
+    end.run();
+
+    assertThat(started.virtual.ids()).isEmpty();
+    Reference.reachabilityFence(threads);
   }
 
   @Test

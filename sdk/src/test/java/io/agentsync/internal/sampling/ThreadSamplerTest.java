@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,7 @@ class ThreadSamplerTest {
       };
   private final Map<String, List<ActivitySample>> written = new HashMap<>();
   private final SampledAgents agents = new SampledAgents(time, this::write, sampler);
+  private final List<Thread> reachable = new ArrayList<>();
   private boolean storeFails;
   private int failedWrites;
   private int elapsedSeconds;
@@ -83,6 +85,10 @@ class ThreadSamplerTest {
     int othersPercent;
     long othersNanos;
     int listings;
+    int virtualDumps;
+
+    /** Empty if the virtual threads have ended, and null if they cannot be dumped. */
+    @Nullable List<String> virtualStack = List.of();
 
     @Override
     public List<Thread> applicationThreads() {
@@ -106,6 +112,21 @@ class ThreadSamplerTest {
       Map<Thread, ThreadDump> dumped = new HashMap<>();
       threads.forEach(it -> dumped.put(it, StackReaderTest.dump("pool-1-thread-3", state, stack)));
       return dumped;
+    }
+
+    @Override
+    public ThreadRef runningOn(Thread thread) {
+      return ThreadRef.of(thread);
+    }
+
+    @Override
+    public Optional<Map<Long, ThreadDump>> dumpVirtual(Set<Long> ids) {
+      virtualDumps++;
+      Map<Long, ThreadDump> dumped = new HashMap<>();
+      if (virtualStack != null && !virtualStack.isEmpty()) {
+        ids.forEach(it -> dumped.put(it, StackReaderTest.dump("#" + it, virtualStack)));
+      }
+      return virtualStack == null ? Optional.empty() : Optional.of(dumped);
     }
   }
 
@@ -858,6 +879,64 @@ class ThreadSamplerTest {
   }
 
   @Test
+  void anAgentIsElsewhereWhileItsVirtualThreadIsWorking_andInItsWaitAfterward() {
+    beginFutureWaitBesideVirtual(List.of(SLEEP, "Reviewer.save"));
+    run(1);
+
+    probe.virtualStack = List.of();
+    run(5);
+
+    assertThat(places()).containsExactly(ELSEWHERE, IN_WAIT);
+  }
+
+  @Test
+  void anIdleVirtualThreadDoesNotDelayTheSample() {
+    beginFutureWaitBesideVirtual(List.of(FUTURE, "Reviewer.save"));
+
+    run(1);
+
+    assertThat(places()).containsExactly(IN_WAIT);
+  }
+
+  @Test
+  void aVirtualThreadThatHasEndedIsNotDumpedAgain() {
+    beginFutureWaitBesideVirtual(List.of());
+
+    run(60);
+
+    assertThat(probe.virtualDumps).isOne();
+  }
+
+  @Test
+  void anAgentWithoutVirtualThreadsNeedsNoFullDump() {
+    beginFutureWaitBeside(SLEEP + " Reviewer.save");
+
+    run(60);
+
+    assertThat(probe.virtualDumps).isZero();
+  }
+
+  @Test
+  void aVirtualThreadThatCannotBeDumpedIsUnseen() {
+    beginFutureWaitBesideVirtual(null);
+
+    run(60);
+
+    assertThat(places()).containsExactly(ExecutingThread.UNSEEN);
+  }
+
+  @Test
+  void anOldDumpDoesNotProveThatAVirtualThreadIsStillIdle() {
+    beginFutureWaitBesideVirtual(List.of(FUTURE, "Reviewer.save"));
+    run(1);
+
+    probe.virtualStack = null;
+    run(20);
+
+    assertThat(places()).containsExactly(IN_WAIT, ExecutingThread.UNSEEN);
+  }
+
+  @Test
   void anAgentIsElsewhereWhileAStageOfItsFutureIsWorking() throws InterruptedException {
     probe.stack = List.of(SLEEP, "Reviewer.save");
     beginFutureWait();
@@ -1008,6 +1087,12 @@ class ThreadSamplerTest {
     agents.add(A);
     agents.pin(A);
     agents.beginWait(future, A);
+  }
+
+  private void beginFutureWaitBesideVirtual(@Nullable List<String> frames) {
+    probe.virtualStack = frames;
+    beginFutureWait();
+    reachable.add(Thread.ofVirtual().unstarted(() -> {}));
   }
 
   private void beginFutureWaitBeside(String frames) {

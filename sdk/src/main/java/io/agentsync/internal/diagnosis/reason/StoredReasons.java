@@ -10,7 +10,6 @@ import io.agentsync.internal.diagnosis.reason.RootCause.ForeignWaits;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Suspended;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle;
-import io.agentsync.internal.diagnosis.reason.WaitProblem.Cycle.Proof;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.ResultLimits.Limit;
@@ -43,7 +42,7 @@ public final class StoredReasons {
 
   /** Returns as much of a cause as fits into a record. */
   public static CauseFacts write(RootCause cause) {
-    boolean onlyLate = cause.reason() instanceof Cycle it && it.proof() == Proof.MAY_CONTINUE;
+    boolean onlyLate = cause.reason() instanceof Cycle it && it.proof().mayResolve();
     CauseKind kind = onlyLate ? CauseKind.DEADLINE_PASSED : cause.kind();
     CauseFacts bare = new CauseFacts(kind, cause.agents(), Map.of(), cause.waits());
     FactWriter out = new FactWriter(cause.earlierPass().map(it -> withPass(bare, it)).orElse(bare));

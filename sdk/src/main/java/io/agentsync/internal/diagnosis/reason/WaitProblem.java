@@ -19,7 +19,14 @@ public sealed interface WaitProblem extends Reason {
       /** The deadlock is possible, but not proven. */
       NONE,
       /** An agent is working on another thread, or has several waits without blocking. */
-      MAY_CONTINUE
+      MAY_CONTINUE,
+      /** An agent may be working on a virtual thread that could not be examined. */
+      UNSEEN;
+
+      /** Returns whether the cycle may still resolve itself. */
+      public boolean mayResolve() {
+        return this == MAY_CONTINUE || this == UNSEEN;
+      }
     }
 
     Proof proof();

@@ -37,6 +37,9 @@ public record Cycles(LastSeenIndex lastSeenIndex, Instant horizon) {
     }
     // The agents that are at work may not be needed to close a cycle among the others.
     Set<String> free = new HashSet<>(having(ExecutingThread.ELSEWHERE, threads));
+    boolean anyWorking = !free.isEmpty();
+    Set<String> unseen = having(ExecutingThread.UNSEEN, threads);
+    free.addAll(unseen);
     // Nor does an agent close one if it has another wait, which this cycle does not hold up.
     cycle.blocked().stream()
         .filter(
@@ -46,18 +49,19 @@ public record Cycles(LastSeenIndex lastSeenIndex, Instant horizon) {
         waiting.stream()
             .map(it -> it.knowing(having(ExecutingThread.IN_WAIT, threads), free))
             .toList();
-    return new WaitAnalysis(waits, Set.of())
-            .blockers().stream().anyMatch(it -> it.kind() == WaitRoot.Kind.DEADLOCK)
-        ? Proof.NONE
-        : Proof.MAY_CONTINUE;
+    if (new WaitAnalysis(waits, Set.of())
+        .blockers().stream().anyMatch(it -> it.kind() == WaitRoot.Kind.DEADLOCK)) {
+      return Proof.NONE;
+    }
+    return anyWorking || unseen.isEmpty() ? Proof.MAY_CONTINUE : Proof.UNSEEN;
   }
 
   /**
    * Rates a cycle. One that may still resolve itself is an alarm only if none of its agents is
-   * known to be working.
+   * known to be working, and none may be working unseen.
    */
   public Severity severity(WaitRoot cycle, Proof proof, Facts at) {
-    if (proof != Proof.MAY_CONTINUE) {
+    if (!proof.mayResolve()) {
       return Severity.ERROR;
     }
     boolean working =
@@ -65,7 +69,7 @@ public record Cycles(LastSeenIndex lastSeenIndex, Instant horizon) {
                 cycle.agents().stream(),
                 cycle.blocked().stream().filter(it -> waitsOf(it).size() > 1))
             .flatMap(it -> sampled(it, at).stream())
-            .anyMatch(ExecutingThread.ELSEWHERE::equals);
+            .anyMatch(it -> it != ExecutingThread.IN_WAIT);
     return working ? Severity.INFO : Severity.WARNING;
   }
 

@@ -112,14 +112,23 @@ record WaitProblemText(CauseText text) {
   }
 
   private String cycle(Cycle reason) {
-    boolean working = !text.over() && text.severity() == Severity.INFO;
     return "each %s at a sync point that needs %s%s"
         .formatted(
             reason.proof() == Proof.ALL_BLOCKED
                 ? text.isOrWas() + " blocked"
                 : text.over() ? "had arrived" : "has arrived",
             text.cause().agents().size() == 2 ? "the other" : "one of the others",
-            working ? ", but one of them is still working and may yet arrive" : "");
+            wayOut(reason));
+  }
+
+  private String wayOut(Cycle reason) {
+    if (reason.proof() == Proof.UNSEEN) {
+      return ", but one of them %s started virtual threads that could not be examined"
+          .formatted(text.over() ? "had" : "has");
+    }
+    return !text.over() && text.severity() == Severity.INFO
+        ? ", but one of them is still working and may yet arrive"
+        : "";
   }
 
   private static String label(Cycle reason) {
