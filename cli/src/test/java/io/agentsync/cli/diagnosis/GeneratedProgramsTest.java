@@ -8,6 +8,7 @@ import io.agentsync.cli.diagnosis.GiveUp.Way;
 import io.agentsync.cli.diagnosis.RandomProgram.Cut;
 import io.agentsync.cli.diagnosis.RandomProgram.Fault;
 import io.agentsync.cli.diagnosis.RandomProgram.Style;
+import io.agentsync.testing.AgentThreads;
 import io.agentsync.testing.TestSize;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,8 +40,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * truth, {@link OutcomeCheck} the outcomes, and {@link FailureCheck} what a user sees after a
  * failure. {@link GivingUpCheck} does the same after a wait was given up. {@link ChargeCheck}
  * compares the waiting time that {@code stats} charges to each agent. Every third program chains
- * its work. To repeat one program, pass its seed, and {@code -Dagentsync.programs=1}. One program
- * in eight is a chain of waits, unless {@code -Dagentsync.chains} gives their number.
+ * its work, and every second one runs on {@linkplain AgentThreads virtual threads}. To repeat one
+ * program, pass its seed, and {@code -Dagentsync.programs=1}. One program in eight is a chain of
+ * waits, unless {@code -Dagentsync.chains} gives their number.
  */
 @Tag("needs-time")
 @DisabledOnOs(OS.WINDOWS)

@@ -22,6 +22,7 @@ import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.TimeSource;
+import io.agentsync.testing.AgentThreads;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -472,16 +473,17 @@ final class PlayedAgent {
   private void startInBackground(Meet barrier) {
     background.steps.add(barrier);
     Thread thread =
-        new Thread(() -> {
-          try {
-            meet((Meet) background.next(), background);
-          } catch (Exception e) {
-            // The program does not need the outcome.
-          } finally {
-            background.steps.clear();
-            background.busy = false;
-          }
-        });
+        AgentThreads.of(name)
+            .unstarted(() -> {
+              try {
+                meet((Meet) background.next(), background);
+              } catch (Exception e) {
+                // The program does not need the outcome.
+              } finally {
+                background.steps.clear();
+                background.busy = false;
+              }
+            });
     background.busy = true;
     background.thread = thread;
     thread.start();

@@ -4,6 +4,7 @@ import io.agentsync.Agents;
 import io.agentsync.cli.diagnosis.PlayedAgent.Call;
 import io.agentsync.cli.diagnosis.PlayedAgent.End;
 import io.agentsync.internal.agent.ExecutionGroup;
+import io.agentsync.testing.AgentThreads;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +26,8 @@ final class PlayedGroup {
   private final List<PlayedAgent> members;
   private final Map<String, Callable<Map<String, Object>>> executed = new LinkedHashMap<>();
   private final Thread caller =
-      new Thread(new FutureTask<>(() -> ExecutionGroup.execute(executed, UNTIL_INTERRUPTS)));
+      AgentThreads.of("group")
+          .unstarted(new FutureTask<>(() -> ExecutionGroup.execute(executed, UNTIL_INTERRUPTS)));
 
   PlayedGroup(List<PlayedAgent> agents) {
     members = agents.stream().filter(PlayedAgent::isInGroup).toList();

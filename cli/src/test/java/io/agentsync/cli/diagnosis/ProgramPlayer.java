@@ -35,6 +35,7 @@ import io.agentsync.model.ManualTime;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.text.Scope;
+import io.agentsync.testing.AgentThreads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,6 +55,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -103,9 +105,9 @@ final class ProgramPlayer implements AutoCloseable {
   private final Client heartbeats;
 
   /** It reuses the thread of an agent that has ended. */
-  private final ExecutorService pool = Executors.newCachedThreadPool();
+  private final ExecutorService pool;
 
-  private final ExecutorService oneThread = Executors.newSingleThreadExecutor();
+  private final ExecutorService oneThread;
 
   /** The executions of all runs so far, the oldest first. */
   private final List<PlayedAgent> played = new ArrayList<>();
@@ -128,6 +130,9 @@ final class ProgramPlayer implements AutoCloseable {
    */
   ProgramPlayer(Path directory, Random random, Random reports, boolean chains) throws IOException {
     this.chains = chains;
+    ThreadFactory threads = AgentThreads.of(String.valueOf(directory.getFileName())).factory();
+    this.pool = Executors.newCachedThreadPool(threads);
+    this.oneThread = Executors.newSingleThreadExecutor(threads);
     QuickStore.create(directory);
     this.directory = directory;
     this.random = random;

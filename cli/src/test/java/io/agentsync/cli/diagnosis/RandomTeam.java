@@ -10,6 +10,7 @@ import io.agentsync.cli.testing.PhaseJournal;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.Durability;
 import io.agentsync.model.SyncResult;
+import io.agentsync.testing.AgentThreads;
 import io.agentsync.testing.Eventually;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,7 +56,8 @@ final class RandomTeam implements AutoCloseable {
   private final Set<String> named;
   private final PhaseJournal last;
   private final AgentSynchronizer operator;
-  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(AgentThreads.of("team").factory());
   private final Map<String, Client> clients = new TreeMap<>();
   private final Set<String> guests = new TreeSet<>();
   private final Set<String> applicants = new TreeSet<>();

@@ -5,11 +5,14 @@ import io.agentsync.InternalAccess;
 import io.agentsync.SynchronizedAgent;
 import io.agentsync.model.Durability;
 import io.agentsync.model.text.Scope;
+import io.agentsync.testing.AgentThreads;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -23,13 +26,19 @@ public final class EndingAgentsMain {
    * Takes the ending, and then four arguments for each agent: its directory, its kind, its name,
    * and whether it is in a job.
    */
-  public static void main(String[] args) {
+  public static void main(String[] args) throws InterruptedException {
     if (args[0].equals("exit")) {
-      exitWithin(args, 1);
+      AgentThreads.of(args[0]).start(() -> exitWithin(args, 1)).join();
     }
+    List<Thread> agents = new ArrayList<>();
     for (int i = 1; i < args.length; i += 4) {
       int first = i;
-      new Thread(() -> live(args, first, EndingAgentsMain::awaitEndOfInput)).start();
+      agents.add(
+          AgentThreads.of(first / 4)
+              .start(() -> live(args, first, EndingAgentsMain::awaitEndOfInput)));
+    }
+    for (Thread agent : agents) {
+      agent.join();
     }
   }
 

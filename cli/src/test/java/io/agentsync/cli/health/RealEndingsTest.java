@@ -10,6 +10,7 @@ import io.agentsync.cli.testing.ProcessTree;
 import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.ManualTime;
+import io.agentsync.testing.AgentThreads;
 import io.agentsync.testing.TestSize;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -240,6 +241,7 @@ class RealEndingsTest {
   private static List<Process> startAgents(Place place, List<Cell> cells) throws Exception {
     List<Process> processes = new ArrayList<>();
     List<String> java = Tool.java(EndingAgentsMain.class.getName());
+    java.addAll(1, AgentThreads.options());
     java.add(cells.get(0).ending());
     for (Cell cell : cells) {
       Runner runner = cell.runner();

@@ -18,6 +18,7 @@ import io.agentsync.model.SyncResult;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.Scope;
+import io.agentsync.testing.AgentThreads;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -64,7 +65,7 @@ final class SiteAgent {
   private final AtomicBoolean killed = new AtomicBoolean();
   private final AgentSynchronizer root;
   private final AgentSynchronizer sync;
-  private final Thread thread = new Thread(this::live);
+  private final Thread thread;
   private final BlockingQueue<Order> orders = new LinkedBlockingQueue<>();
 
   /** Starting counts as the first order. */
@@ -100,6 +101,7 @@ final class SiteAgent {
     this.signal = new StopSignal(time);
     this.root = store.apply(killed);
     this.sync = InternalAccess.in(root, scope);
+    thread = AgentThreads.of(name).unstarted(this::live);
     thread.setDaemon(true);
     thread.start();
   }

@@ -13,6 +13,7 @@ import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.testing.AgentThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -111,7 +112,8 @@ final class SituationAgents {
     if (program == null || !clocks.containsKey(program)) {
       threads
           .computeIfAbsent(
-              step.option("--on").orElse(agent), any -> Executors.newSingleThreadExecutor())
+              step.option("--on").orElse(agent),
+              name -> Executors.newSingleThreadExecutor(AgentThreads.of(name).factory()))
           .submit(() -> UnregisteredProgram.meet(synchronizer, call))
           .get();
       return;
