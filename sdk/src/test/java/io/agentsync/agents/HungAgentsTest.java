@@ -38,6 +38,9 @@ class HungAgentsTest {
 
   private static final String OWN_CODE = "HungAgentsMain\\S+\\(HungAgentsMain.java:\\d+\\)";
 
+  /** A virtual thread keeps its carrier in these calls, which rules out a full dump. */
+  private static final String ON_CARRIERS = "pipe stdin file";
+
   private static FileChannel lockFile;
   private static Both shared;
 
@@ -53,28 +56,35 @@ class HungAgentsTest {
             directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     lockFile.lock();
     String agents =
-        "http url socket future queue latch process pipe stdin file sleep poll monitors behind held"
-            + " locks left right trylock return handover pooled-meet pooled-async pooled-return"
-            + " forked-meet stage derived unnamed-sleep saver publisher";
+        "http url socket future queue latch process sleep poll monitors behind held locks left right"
+            + " trylock return handover pooled-meet pooled-async pooled-return forked-meet stage"
+            + " derived unnamed-sleep saver publisher";
     String commonPool = "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2";
-    Path other = Files.createDirectory(directory.resolve("virtual"));
+    Jvm platform = new Jvm(directory, agents + " " + ON_CARRIERS, commonPool);
+    Path other = Files.createDirectory(directory.resolve("reading"));
     Files.createLink(other.resolve("lock"), directory.resolve("lock"));
     shared =
         new Both(
-            new Jvm(directory, agents, commonPool),
-            new Jvm(other, agents, commonPool, "-Dvirtual"));
+            platform,
+            new Jvm(
+                Files.createDirectory(directory.resolve("virtual")),
+                agents,
+                commonPool,
+                "-Dvirtual"),
+            new Jvm(other, ON_CARRIERS, "-Dvirtual"));
     crowded =
         new Jvm(
             Files.createDirectory(directory.resolve("crowded")),
             "monitors behind left right saver publisher",
             "-Dvirtual",
-            "-Didle=6000");
+            "-Didle=3000");
   }
 
   @AfterAll
   static void stopAgents() throws Exception {
     shared.platform().close();
     shared.virtual().close();
+    shared.onCarriers().close();
     crowded.close();
     lockFile.close();
   }
@@ -204,10 +214,11 @@ class HungAgentsTest {
   }
 
   /** The same agents on platform threads and on virtual threads, which get the same answers. */
-  private record Both(Jvm platform, Jvm virtual) {
+  private record Both(Jvm platform, Jvm virtual, Jvm onCarriers) {
     void awaitDescription(String agent, String pattern) throws Exception {
       platform.awaitDescription(agent, pattern);
-      virtual.awaitDescription(agent, pattern);
+      (List.of(ON_CARRIERS.split(" ")).contains(agent) ? onCarriers : virtual)
+          .awaitDescription(agent, pattern);
     }
   }
 

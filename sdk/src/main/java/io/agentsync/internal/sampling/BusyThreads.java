@@ -63,10 +63,9 @@ final class BusyThreads {
         // A thread without an earlier reading has started since then.
         long used = reading - cpuNanos.getOrDefault(thread.threadId(), 0L);
         double share = (double) used / (now - readAt);
-        ThreadRef running = measuring && share >= LEAST_SHARE ? probe.runningOn(thread) : null;
-        if (running != null && !ofAgents.contains(running.id())) {
+        if (measuring && share >= LEAST_SHARE) {
           total += share;
-          busy.add(running.name());
+          busy.add(ThreadRef.of(thread).name());
         }
       }
     }

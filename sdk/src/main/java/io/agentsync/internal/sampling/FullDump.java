@@ -12,16 +12,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JVM's only list of all threads, which also shows the monitors of virtual threads. It does not
- * pause the JVM, but goes through a file, and costs about 50 microseconds and 1 KB for each thread.
- * So only {@link FullDumps} takes one. The module {@code jdk.management} is optional, and no other
- * class may refer to it.
+ * The JVM's only list of all threads, which also shows the monitors of virtual threads. It goes
+ * through a file, costs about 50 microseconds and 1 KB for each thread, and needs a {@link
+ * CarrierHold} meanwhile. So only {@link FullDumps} takes one. The module {@code jdk.management} is
+ * optional, and only this class and the hold may refer to it.
  */
 final class FullDump {
 
@@ -44,16 +45,27 @@ final class FullDump {
     this.wanted = wanted;
   }
 
-  /** Dumps all threads, and keeps the stacks of those with the given IDs. */
-  static FullDump take(Set<Long> wanted) throws IOException {
+  /**
+   * Dumps all threads, and keeps the stacks of those with the given IDs. Returns nothing if a
+   * virtual thread is running.
+   */
+  static Optional<FullDump> take(Set<Long> wanted) throws IOException {
     var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+    if (!CarrierHold.areCarriersIdle()) {
+      return Optional.empty();
+    }
     // Only the owner can enter the directory, whereas the file gets the usual permissions.
     Path directory = Files.createTempDirectory("agent-sync-threads-").toAbsolutePath();
     Path file = directory.resolve("dump.json");
     try {
-      jvm.dumpThreads(file.toString(), ThreadDumpFormat.JSON);
+      try (CarrierHold hold = new CarrierHold()) {
+        if (!hold.occupyAll()) {
+          return Optional.empty();
+        }
+        jvm.dumpThreads(file.toString(), ThreadDumpFormat.JSON);
+      }
       try (InputStream in = Files.newInputStream(file)) {
-        return read(in, wanted);
+        return Optional.of(read(in, wanted));
       }
     } finally {
       Files.deleteIfExists(file);

@@ -15,13 +15,16 @@ import org.slf4j.LoggerFactory;
  */
 final class FullDumps {
 
-  /** A dump of this many threads takes a quarter of a second. */
-  static final int MOST_THREADS = 5_000;
+  /** A dump of this many threads holds up the virtual ones for a tenth of a second. */
+  static final int MOST_THREADS = 2_000;
 
   private static final Duration AFTER_FAILURE = Duration.ofMinutes(1);
 
+  /** Allows one attempt in each round. */
+  private static final Duration WHILE_BUSY = Duration.ofMillis(500);
+
   interface Source {
-    FullDump take(Set<Long> wanted) throws IOException;
+    Optional<FullDump> take(Set<Long> wanted) throws IOException;
   }
 
   private final Duration pausePerThread;
@@ -68,11 +71,14 @@ final class FullDumps {
       }
       // An OutOfMemoryError leaves this pause too.
       due = nanos.getAsLong() + AFTER_FAILURE.toNanos();
-      FullDump dump = source.take(wanted);
-      threads = dump.threads();
-      idAtDump = id;
-      due = nanos.getAsLong() + pausePerThread.toNanos() * threads;
-      return Optional.of(dump);
+      Optional<FullDump> dump = source.take(wanted);
+      if (dump.isPresent()) {
+        threads = dump.get().threads();
+        idAtDump = id;
+      }
+      Duration pause = dump.isPresent() ? pausePerThread.multipliedBy(threads) : WHILE_BUSY;
+      due = nanos.getAsLong() + pause.toNanos();
+      return dump;
     } catch (IOException | RuntimeException | LinkageError e) {
       LoggerFactory.getLogger(FullDumps.class)
           .debug("The virtual threads of this process could not be listed.", e);

@@ -39,12 +39,6 @@ final class JvmProbe implements ThreadProbe {
   }
 
   @Override
-  public ThreadRef runningOn(Thread thread) {
-    ThreadProbe probe = management();
-    return probe == null ? ThreadRef.of(thread) : probe.runningOn(thread);
-  }
-
-  @Override
   public Map<Thread, ThreadDump> dump(Set<Thread> threads) {
     ThreadProbe probe = management();
     return probe == null ? ThreadDump.ofEach(threads.stream()) : probe.dump(threads);

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,8 +37,8 @@ final class LockChains {
   /** Keeps the dumps at half a percent of a core. */
   private static final Duration PAUSE_PER_THREAD = Duration.ofMillis(10);
 
-  /** A dump that may be large is worth its cost only for a thread that has stayed blocked. */
-  private static final long LONG_BLOCKED_NANOS = Duration.ofSeconds(9).toNanos();
+  /** A dump that may be large is harmless only if no virtual thread has run for this long. */
+  private static final long STANDSTILL_NANOS = Duration.ofSeconds(9).toNanos();
 
   /** Longer than the time between two readings of a stalled thread. */
   private static final long FORGET_NANOS = Duration.ofSeconds(15).toNanos();
@@ -50,20 +50,24 @@ final class LockChains {
    */
   private record Link(ThreadRef owner, boolean timed) {}
 
-  /** When a thread was first and last seen blocked on a monitor with an unknown owner. */
-  private record Blocked(long first, long last) {}
+  /**
+   * When a thread was first and last seen blocked on a monitor with an unknown owner.
+   *
+   * @param carrierNanos the CPU time of all carriers, which has not changed in between
+   */
+  private record Blocked(long first, long last, long carrierNanos) {}
 
   private final ThreadMXBean threads;
-  private final Supplier<List<Thread>> platformThreads;
+  private final ThreadProbe probe;
   private final FullDumps fullDumps = new FullDumps(PAUSE_PER_THREAD);
   private final Map<Long, Blocked> blocked = new HashMap<>();
 
   /** The links of the known deadlocks, which therefore need no further dump. */
   private final Map<Long, Link> inDeadlocks = new HashMap<>();
 
-  LockChains(ThreadMXBean threads, Supplier<List<Thread>> platformThreads) {
+  LockChains(ThreadMXBean threads, ThreadProbe probe) {
     this.threads = threads;
-    this.platformThreads = platformThreads;
+    this.probe = probe;
   }
 
   /** Adds the owners of the locks to the dumps of threads. */
@@ -85,7 +89,8 @@ final class LockChains {
     private final Map<Long, Boolean> confirmed = new HashMap<>();
     private final StandIn standIn;
     private final long now;
-    private boolean listed;
+    private @Nullable Map<Long, Thread> platformThreads;
+    private long carrierNanos = -1;
     private @Nullable FullDump full;
 
     Reading(Set<Thread> dumped, StandIn standIn, long now) {
@@ -142,47 +147,68 @@ final class LockChains {
     }
 
     private @Nullable Link read(long id) {
-      Thread thread = known.get(id);
-      if (thread == null || !thread.isVirtual()) {
-        ThreadInfo info = threads.getThreadInfo(id);
-        if (info == null) {
-          // It is a virtual thread that runs no agent, and is not worth a dump of its own.
-          return ofMonitor(id);
-        } else if (wantsOwnedLock(info)) {
-          return new Link(ownerIn(info), info.getThreadState() == Thread.State.TIMED_WAITING);
-        }
-        // A thread is called runnable if a virtual thread holds the monitor that it wants.
-        thread = info.getThreadState() == Thread.State.RUNNABLE ? platformThread(id) : null;
-      }
-      Thread.State state = thread == null ? Thread.State.TERMINATED : thread.getState();
-      if (state == Thread.State.BLOCKED) {
-        dumpFor(id);
-        return ofMonitor(id);
-      }
-      blocked.remove(id);
-      if (thread == null || state == Thread.State.RUNNABLE) {
+      Thread thread = known.containsKey(id) ? known.get(id) : platformThreads().get(id);
+      if (thread != null && thread.isVirtual()) {
+        return ofVirtual(thread);
+      } else if (thread != null && ThreadProbe.isCarrier(thread)) {
         return null;
       }
-      ThreadInfo standing = standIn.parkOn(LockSupport.getBlocker(thread));
+      ThreadInfo info = threads.getThreadInfo(id);
+      if (info == null) {
+        // It is a virtual thread that runs no agent, and is not worth a dump of its own.
+        return ofMonitor(id);
+      } else if (wantsOwnedLock(info)) {
+        return new Link(ownerIn(info), info.getThreadState() == Thread.State.TIMED_WAITING);
+      }
+      // The JVM names no owner if a virtual thread holds the monitor.
+      return thread != null && thread.getState() == Thread.State.BLOCKED ? ofBlocked(thread) : null;
+    }
+
+    private @Nullable Link ofVirtual(Thread thread) {
+      Thread.State state = thread.getState();
+      if (state == Thread.State.BLOCKED) {
+        return ofBlocked(thread);
+      }
+      ThreadInfo standing =
+          state == Thread.State.RUNNABLE ? null : standIn.parkOn(LockSupport.getBlocker(thread));
       return standing != null && wantsOwnedLock(standing)
           ? new Link(ownerIn(standing), state == Thread.State.TIMED_WAITING)
           : null;
     }
 
-    private @Nullable Thread platformThread(long id) {
-      if (!known.containsKey(id) && !listed) {
-        listed = true;
-        platformThreads.get().forEach(it -> known.put(it.threadId(), it));
-      }
-      return known.get(id);
+    private @Nullable Link ofBlocked(Thread thread) {
+      dumpFor(thread);
+      return ofMonitor(thread.threadId());
     }
 
-    private void dumpFor(long id) {
-      Blocked since =
-          blocked.merge(id, new Blocked(now, now), (old, any) -> new Blocked(old.first(), now));
-      if (full == null && !inDeadlocks.containsKey(id)) {
-        boolean stays = now - since.first() >= LONG_BLOCKED_NANOS;
-        full = (stays ? fullDumps.atAnySize() : fullDumps.ifSmall(Set.of())).orElse(null);
+    private Map<Long, Thread> platformThreads() {
+      if (platformThreads == null) {
+        platformThreads =
+            probe.applicationThreads().stream()
+                .collect(Collectors.toMap(Thread::threadId, it -> it));
+      }
+      return platformThreads;
+    }
+
+    private void dumpFor(Thread thread) {
+      if (full != null || inDeadlocks.containsKey(thread.threadId())) {
+        return;
+      }
+      if (carrierNanos < 0) {
+        carrierNanos =
+            platformThreads().values().stream()
+                .filter(ThreadProbe::isCarrier)
+                .mapToLong(it -> Math.max(0, probe.cpuNanos(it)))
+                .sum();
+      }
+      Blocked before = blocked.get(thread.threadId());
+      long first = before != null && before.carrierNanos() == carrierNanos ? before.first() : now;
+      blocked.put(thread.threadId(), new Blocked(first, now, carrierNanos));
+      if (now - first >= STANDSTILL_NANOS) {
+        full = fullDumps.atAnySize().orElse(null);
+      } else if (thread.isVirtual() || before != null) {
+        // A platform thread also looks like this once if its monitor has just been released.
+        full = fullDumps.ifSmall(Set.of()).orElse(null);
       }
     }
 

@@ -19,13 +19,13 @@ final class ManagementProbe implements ThreadProbe {
   /** Reaches the bottom of any ordinary stack, and bounds the pause for a runaway recursion. */
   private static final int DEEPEST = 1024;
 
-  /** At the largest size, this still allows a dump every ten seconds. */
+  /** At the largest size, this still allows a dump every five seconds. */
   private static final Duration PAUSE_PER_THREAD = Duration.ofMillis(2);
 
   private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
   private final List<GarbageCollectorMXBean> collectors =
       ManagementFactory.getGarbageCollectorMXBeans();
-  private final LockChains locks = new LockChains(threads, this::applicationThreads);
+  private final LockChains locks = new LockChains(threads, this);
   private final FullDumps fullDumps = new FullDumps(PAUSE_PER_THREAD);
 
   private ManagementProbe() {}
@@ -52,17 +52,6 @@ final class ManagementProbe implements ThreadProbe {
       }
     }
     return total;
-  }
-
-  /** The JVM shows a carrier as waiting for a lock that its virtual thread owns. */
-  @Override
-  public ThreadRef runningOn(Thread thread) {
-    ThreadInfo info = threads.getThreadInfo(thread.threadId());
-    return info != null
-            && info.getLockOwnerId() > 0
-            && String.valueOf(info.getLockName()).startsWith("java.lang.VirtualThread@")
-        ? ThreadRef.of(info.getLockOwnerId(), info.getLockOwnerName())
-        : ThreadRef.of(thread);
   }
 
   @Override

@@ -33,8 +33,13 @@ interface ThreadProbe {
         .toList();
   }
 
-  /** Returns the virtual thread that a platform thread is carrying, or else that thread itself. */
-  ThreadRef runningOn(Thread thread);
+  /**
+   * Returns whether a thread runs virtual threads. It must not be dumped, because asking {@code
+   * ThreadMXBean} about it can crash the JVM (JDK-8392031).
+   */
+  static boolean isCarrier(Thread thread) {
+    return thread.getClass().getName().equals("jdk.internal.misc.CarrierThread");
+  }
 
   /** Dumps all the given threads in one pause, and omits those that have ended. */
   Map<Thread, ThreadDump> dump(Set<Thread> threads);

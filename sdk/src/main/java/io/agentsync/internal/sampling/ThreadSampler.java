@@ -173,7 +173,7 @@ class ThreadSampler implements Runnable {
     List<Thread> others = new ArrayList<>();
     if (checked.stream().anyMatch(AgentWatch::dependsOnBackground)) {
       others.addAll(probe.applicationThreads());
-      others.removeIf(it -> ofAgents.contains(it.threadId()));
+      others.removeIf(it -> ofAgents.contains(it.threadId()) || ThreadProbe.isCarrier(it));
     }
     checked.forEach(it -> it.checkBackground(others, probe));
     List<VirtualWork> virtual = checked.stream().flatMap(it -> it.virtualWork().stream()).toList();

@@ -23,8 +23,8 @@ final class VirtualWork {
 
   private static final int ROUNDS_PER_DUMP = 5;
 
-  /** Longer than the pause after the largest dump. */
-  private static final int VALID_ROUNDS = 15;
+  /** Allows for a dump that comes a round or two late. */
+  private static final int VALID_ROUNDS = 7;
 
   private final Supplier<Optional<Set<Long>>> started;
   private final Set<Long> dumped = new HashSet<>();

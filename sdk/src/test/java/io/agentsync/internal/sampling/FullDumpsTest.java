@@ -6,11 +6,13 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class FullDumpsTest {
 
@@ -34,7 +36,7 @@ class FullDumpsTest {
   @Test
   void threadsThatHadEndedAtTheLastDumpDoNotCount() {
     for (int i = 0; i < 10; i++) {
-      lastId += 4_000;
+      lastId += 1_500;
       nanos += Duration.ofSeconds(1).toNanos();
 
       assertThat(dumps.ifSmall(Set.of())).isPresent();
@@ -77,6 +79,7 @@ class FullDumpsTest {
   }
 
   @Test
+  @Timeout(60)
   void aRealDumpHasTheStackOfAVirtualThread() throws Exception {
     CountDownLatch never = new CountDownLatch(1);
     Thread virtual =
@@ -93,8 +96,12 @@ class FullDumpsTest {
       while (virtual.getState() != Thread.State.WAITING) {
         Thread.sleep(1);
       }
-      ThreadDump dumped =
-          FullDump.take(Set.of(virtual.threadId())).stacks().get(virtual.threadId());
+      Optional<FullDump> dump;
+      do {
+        Thread.sleep(5);
+        dump = FullDump.take(Set.of(virtual.threadId()));
+      } while (dump.isEmpty());
+      ThreadDump dumped = dump.get().stacks().get(virtual.threadId());
 
       assertThat(StackReader.read(dumped, false, 0))
           .isEqualTo(StackReader.read(ThreadDump.of(virtual, virtual.getStackTrace()), false, 0));
@@ -103,15 +110,16 @@ class FullDumpsTest {
     }
   }
 
-  private FullDump take(Set<Long> wanted) throws IOException {
+  private Optional<FullDump> take(Set<Long> wanted) throws IOException {
     attempts++;
     if (diskIsFull) {
       throw new IOException("No space left on device");
     }
-    return read(
-        IntStream.range(0, alive)
-            .mapToObj("{\"tid\": \"%d\"}"::formatted)
-            .collect(Collectors.joining(",")));
+    return Optional.of(
+        read(
+            IntStream.range(0, alive)
+                .mapToObj("{\"tid\": \"%d\"}"::formatted)
+                .collect(Collectors.joining(","))));
   }
 
   private static FullDump read(String threads) {

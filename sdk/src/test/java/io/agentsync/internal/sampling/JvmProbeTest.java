@@ -2,9 +2,11 @@ package io.agentsync.internal.sampling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.Test;
@@ -63,26 +65,19 @@ class JvmProbeTest {
 
   @Test
   @Timeout(60)
-  void aCarrierIsNamedAfterItsVirtualThread() throws InterruptedException {
-    Thread virtual =
-        Thread.ofVirtual()
-            .name("embedder")
-            .start(() -> {
-              while (!Thread.interrupted()) {
-                Thread.onSpinWait();
-              }
-            });
-    JvmProbe probe = new JvmProbe();
-    List<ThreadRef> running;
-    try {
-      do {
-        Thread.sleep(5);
-        running = probe.applicationThreads().stream().map(probe::runningOn).toList();
-      } while (running.stream().noneMatch(it -> it.id() == virtual.threadId()));
-    } finally {
-      virtual.interrupt();
+  void noVirtualThreadRunsWhileTheCarriersAreHeld() throws InterruptedException {
+    AtomicInteger runs = new AtomicInteger();
+    Thread late = Thread.ofVirtual().unstarted(runs::incrementAndGet);
+    while (late.getState() == Thread.State.NEW) {
+      try (CarrierHold hold = new CarrierHold()) {
+        if (hold.occupyAll()) {
+          late.start();
+          assertThat(late.join(Duration.ofMillis(100))).isFalse();
+        }
+      }
     }
 
-    assertThat(running).contains(new ThreadRef(virtual.threadId(), "embedder"));
+    late.join();
+    assertThat(runs).hasValue(1);
   }
 }

@@ -64,7 +64,9 @@ class StartedThreadsTest {
   void tooManyVirtualThreadsAreNotListed() {
     Runnable end = started.followCallingThread();
     List<Thread> threads =
-        Stream.generate(() -> Thread.ofVirtual().unstarted(() -> {})).limit(5_001).toList();
+        Stream.generate(() -> Thread.ofVirtual().unstarted(() -> {}))
+            .limit(FullDumps.MOST_THREADS + 1)
+            .toList();
     end.run();
 
     assertThat(started.virtual.ids()).isEmpty();

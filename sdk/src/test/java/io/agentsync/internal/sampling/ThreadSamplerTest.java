@@ -115,11 +115,6 @@ class ThreadSamplerTest {
     }
 
     @Override
-    public ThreadRef runningOn(Thread thread) {
-      return ThreadRef.of(thread);
-    }
-
-    @Override
     public Optional<Map<Long, ThreadDump>> dumpVirtual(Set<Long> ids) {
       virtualDumps++;
       Map<Long, ThreadDump> dumped = new HashMap<>();
