@@ -36,6 +36,12 @@
       <version>2.21.9</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+      <version>2.21.9</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Applications pass the trees of these libraries as inputs, which the SDK also knows only by name. -->
     <dependency>
       <groupId>com.google.code.gson</groupId>

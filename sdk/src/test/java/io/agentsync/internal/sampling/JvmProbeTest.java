@@ -9,6 +9,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -46,10 +48,9 @@ class JvmProbeTest {
           }
         };
     Set<Thread> threads =
-        Set.of(
-            Thread.startVirtualThread(contend),
-            Thread.startVirtualThread(contend),
-            Thread.ofPlatform().start(contend));
+        Stream.of(Thread.ofVirtual().name("a"), Thread.ofVirtual().name("b"), Thread.ofPlatform())
+            .map(it -> it.start(contend))
+            .collect(Collectors.toSet());
     JvmProbe probe = new JvmProbe();
     try {
       for (int i = 0; i < 200; i++) {

@@ -69,8 +69,11 @@ class StartedThreadsTest {
             .toList();
     end.run();
 
-    assertThat(started.virtual.ids()).isEmpty();
-    Reference.reachabilityFence(threads);
+    try {
+      assertThat(started.virtual.ids()).isEmpty();
+    } finally {
+      Reference.reachabilityFence(threads);
+    }
   }
 
   @Test
