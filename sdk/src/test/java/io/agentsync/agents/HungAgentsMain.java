@@ -137,6 +137,7 @@ public final class HungAgentsMain {
       }
       case "left" -> takeLocks(LOCKS);
       case "right" -> takeLocks(LOCKS.reversed());
+      case "mixed" -> crossALockAndAMonitor();
       case "held" -> waitForAMonitorOf(Thread.ofVirtual().name("holder"));
       case "locks" -> crossLocks(ReentrantLock::lock);
       case "trylock" -> crossLocks(lock -> lock.tryLock(10, TimeUnit.MINUTES));
@@ -206,6 +207,26 @@ public final class HungAgentsMain {
     locks.getFirst().lock();
     LOCKS_TAKEN.arriveAndAwaitAdvance();
     locks.getLast().lock();
+  }
+
+  @SuppressWarnings("LockNotBeforeTry") // The lock is meant to stay taken.
+  private static void crossALockAndAMonitor() {
+    ReentrantLock lock = new ReentrantLock();
+    Object monitor = new Object();
+    Phaser taken = new Phaser(2);
+    Runnable helper =
+        () -> {
+          lock.lock();
+          taken.arriveAndAwaitAdvance();
+          synchronized (monitor) {
+            throw new AssertionError("not deadlocked");
+          }
+        };
+    synchronized (monitor) {
+      thread("helper").start(helper);
+      taken.arriveAndAwaitAdvance();
+      lock.lock();
+    }
   }
 
   private static void waitForAMonitorOf(Thread.Builder holder) {

@@ -38,13 +38,13 @@ class HungAgentsTest {
 
   private static final String OWN_CODE = "HungAgentsMain\\S+\\(HungAgentsMain.java:\\d+\\)";
 
-  /** A virtual thread keeps its carrier in these calls, which rules out a full dump. */
-  private static final String ON_CARRIERS = "pipe stdin file";
+  /** Some of the agents keep their carrier while they are blocked. */
+  private static final String CARRIERS = "-Djdk.virtualThreadScheduler.parallelism=4";
 
   private static FileChannel lockFile;
   private static Both shared;
 
-  /** Has more virtual threads than a regular dump may have. */
+  /** Has more virtual threads than a full dump may have, and one that keeps running. */
   private static Jvm crowded;
 
   @TempDir private Path directory;
@@ -56,35 +56,28 @@ class HungAgentsTest {
             directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     lockFile.lock();
     String agents =
-        "http url socket future queue latch process sleep poll monitors behind held locks left right"
-            + " trylock return handover pooled-meet pooled-async pooled-return forked-meet stage"
-            + " derived unnamed-sleep saver publisher";
+        "http url socket future queue latch process pipe stdin file sleep monitors behind held locks"
+            + " left right mixed trylock return handover pooled-meet pooled-async pooled-return"
+            + " forked-meet stage derived unnamed-sleep saver publisher";
     String commonPool = "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2";
-    Jvm platform = new Jvm(directory, agents + " " + ON_CARRIERS, commonPool);
-    Path other = Files.createDirectory(directory.resolve("reading"));
+    Path other = Files.createDirectory(directory.resolve("virtual"));
     Files.createLink(other.resolve("lock"), directory.resolve("lock"));
     shared =
         new Both(
-            platform,
-            new Jvm(
-                Files.createDirectory(directory.resolve("virtual")),
-                agents,
-                commonPool,
-                "-Dvirtual"),
-            new Jvm(other, ON_CARRIERS, "-Dvirtual"));
+            new Jvm(directory, agents + " poll", commonPool),
+            new Jvm(other, agents, commonPool, "-Dvirtual", CARRIERS));
     crowded =
         new Jvm(
             Files.createDirectory(directory.resolve("crowded")),
-            "monitors behind left right saver publisher",
+            "poll left right saver publisher",
             "-Dvirtual",
-            "-Didle=3000");
+            "-Didle=6000");
   }
 
   @AfterAll
   static void stopAgents() throws Exception {
     shared.platform().close();
     shared.virtual().close();
-    shared.onCarriers().close();
     crowded.close();
     lockFile.close();
   }
@@ -102,7 +95,6 @@ class HungAgentsTest {
     "process, is blocked in Process.waitFor",
     "file, is blocked on a lock in FileChannel.lock",
     "sleep, is blocked in Thread.sleep",
-    "poll, is blocked in Thread.sleep",
     "left, is deadlocked with thread right in ReentrantLock.lock",
     "locks, is deadlocked with thread rival in ReentrantLock.lock",
     "trylock, is blocked on a lock held by thread rival in ReentrantLock.tryLock"
@@ -135,9 +127,19 @@ class HungAgentsTest {
   }
 
   @Test
-  void reportsDeadlocksBesideManyVirtualThreads() throws Exception {
+  void reportsAPollingThreadAsSleeping() throws Exception {
+    new Both(shared.platform(), crowded)
+        .awaitDescription("poll", ".* is blocked in Thread.sleep, called from " + OWN_CODE);
+  }
+
+  @Test
+  void reportsADeadlockOfALockAndAMonitor() throws Exception {
+    shared.awaitDescription("mixed", ".* is deadlocked with thread helper in ReentrantLock.lock.*");
+  }
+
+  @Test
+  void reportsADeadlockOfLocksBesideManyVirtualThreads() throws Exception {
     crowded.awaitDescription("left", ".* is deadlocked with thread right in .*");
-    crowded.awaitDescription("monitors", ".* is deadlocked with thread reaper in .*");
   }
 
   @Test
@@ -214,11 +216,10 @@ class HungAgentsTest {
   }
 
   /** The same agents on platform threads and on virtual threads, which get the same answers. */
-  private record Both(Jvm platform, Jvm virtual, Jvm onCarriers) {
+  private record Both(Jvm platform, Jvm virtual) {
     void awaitDescription(String agent, String pattern) throws Exception {
       platform.awaitDescription(agent, pattern);
-      (List.of(ON_CARRIERS.split(" ")).contains(agent) ? onCarriers : virtual)
-          .awaitDescription(agent, pattern);
+      virtual.awaitDescription(agent, pattern);
     }
   }
 

@@ -5,6 +5,7 @@ import io.agentsync.internal.registry.ActivitySample.ExecutingThread;
 import io.agentsync.internal.registry.WaitsFor;
 import io.agentsync.internal.sampling.AgentProgress.OpenWaits;
 import io.agentsync.internal.sampling.AgentProgress.Snapshot;
+import io.agentsync.internal.sampling.BackgroundWatch.VirtualWork;
 import io.agentsync.model.Moment;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.ThreadEvidence.State;
@@ -180,24 +181,31 @@ final class AgentWatch {
         && !started.isEmpty();
   }
 
+  boolean dependsOnVirtualThreads() {
+    return dependsOnBackground() && started.virtual.mayBeAlive();
+  }
+
   /**
    * Checks the threads that the agent has started, without pausing them.
    *
    * @param others the threads of the application that execute no agent
+   * @param working the IDs of those that are working, with the virtual ones, if they are known
    */
-  void checkBackground(List<Thread> others, ThreadProbe probe) {
+  void checkBackground(List<Thread> others, Optional<Set<Long>> working, ThreadProbe probe) {
     if (!dependsOnBackground()) {
       background = null;
       return;
     }
     if (background == null) {
-      background = new BackgroundWatch(new VirtualWork(started.virtual::ids));
+      background = new BackgroundWatch();
     }
-    background.check(started.among(others), probe);
-  }
-
-  Optional<VirtualWork> virtualWork() {
-    return Optional.ofNullable(background).map(it -> it.virtual);
+    VirtualWork virtual = VirtualWork.NONE;
+    if (started.virtual.mayBeAlive() && working.isEmpty()) {
+      virtual = VirtualWork.UNSEEN;
+    } else if (working.isPresent() && started.virtual.includeAny(working.get())) {
+      virtual = VirtualWork.WORKING;
+    }
+    background.check(started.among(others), virtual, probe);
   }
 
   /** Adds the threads of which only a dump can tell what they are doing during a wait. */

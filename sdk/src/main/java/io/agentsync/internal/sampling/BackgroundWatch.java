@@ -25,10 +25,18 @@ final class BackgroundWatch {
   /** What a dump has shown, and the thread's CPU time just before it. */
   private record Seen(boolean working, long cpuNanos) {}
 
-  final VirtualWork virtual;
+  /** What the agent's virtual threads are doing. */
+  enum VirtualWork {
+    /** They have ended or are idle. */
+    NONE,
+    /** Some may be alive, and there is no {@link FullDump}. */
+    UNSEEN,
+    WORKING
+  }
 
   private final Map<Thread, Seen> seen = new HashMap<>();
   private Map<Thread, Long> cpuNanos = Map.of();
+  private VirtualWork virtual = VirtualWork.NONE;
   private boolean examined;
   private boolean hasWorked;
   private boolean working;
@@ -37,12 +45,9 @@ final class BackgroundWatch {
   /** Doubles whenever the work resumes, so that the writes end for a task that keeps returning. */
   private long graceRounds;
 
-  BackgroundWatch(VirtualWork virtual) {
-    this.virtual = virtual;
-  }
-
   /** Takes the platform threads that are alive, without pausing them, once in each round. */
-  void check(List<Thread> threads, ThreadProbe probe) {
+  void check(List<Thread> threads, VirtualWork virtual, ThreadProbe probe) {
+    this.virtual = virtual;
     cpuNanos = new HashMap<>();
     threads.forEach(it -> cpuNanos.put(it, probe.cpuNanos(it)));
     seen.keySet().retainAll(cpuNanos.keySet());
@@ -76,7 +81,7 @@ final class BackgroundWatch {
     examined |= !cpuNanos.isEmpty();
     if (seen.size() < cpuNanos.size()
         || seen.values().stream().anyMatch(Seen::working)
-        || virtual.state() == VirtualWork.State.WORKING) {
+        || virtual == VirtualWork.WORKING) {
       if (hasWorked && !working) {
         graceRounds = Math.max(FIRST_GRACE_ROUNDS, graceRounds * 2);
       }
@@ -93,8 +98,6 @@ final class BackgroundWatch {
     if (working) {
       return Optional.of(ExecutingThread.ELSEWHERE);
     }
-    return virtual.state() == VirtualWork.State.UNSEEN
-        ? Optional.of(ExecutingThread.UNSEEN)
-        : Optional.empty();
+    return virtual == VirtualWork.UNSEEN ? Optional.of(ExecutingThread.UNSEEN) : Optional.empty();
   }
 }

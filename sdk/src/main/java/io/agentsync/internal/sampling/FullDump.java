@@ -10,19 +10,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JVM's only list of all threads, which also shows the monitors of virtual threads. It goes
- * through a file, costs about 50 microseconds and 1 KB for each thread, and needs a {@link
- * CarrierHold} meanwhile. So only {@link FullDumps} takes one. The module {@code jdk.management} is
- * optional, and only this class and the hold may refer to it.
+ * What only the JVM's list of all threads shows: which virtual threads are working, and their
+ * monitors. The list goes through a file, and is not free of risk, so only {@link FullDumps} asks
+ * for it. The module {@code jdk.management} is optional, and no other class may refer to it.
  */
 final class FullDump {
 
@@ -32,40 +31,26 @@ final class FullDump {
 
   private static final int NATIVE_LINE = -2;
 
-  /** The file has a few times the size that its threads take in the heap. */
-  private static final int DISK_PER_HEAP = 4;
+  /** A monitor that a thread wants, named by its class and its identity hash. */
+  record Wanted(String monitor, ThreadRef owner) {}
 
-  private final Set<Long> wanted;
-  private final Map<Long, ThreadDump> stacks = new HashMap<>();
+  private final Set<Long> working = new HashSet<>();
   private final Map<Long, String> wantedMonitors = new HashMap<>();
   private final Map<String, ThreadRef> monitorOwners = new HashMap<>();
-  private int threads;
 
-  private FullDump(Set<Long> wanted) {
-    this.wanted = wanted;
-  }
+  private FullDump() {}
 
-  /**
-   * Dumps all threads, and keeps the stacks of those with the given IDs. Returns nothing if a
-   * virtual thread is running.
-   */
-  static Optional<FullDump> take(Set<Long> wanted) throws IOException {
+  static FullDump take() throws IOException {
     var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-    if (!CarrierHold.areCarriersIdle()) {
-      return Optional.empty();
-    }
     // Only the owner can enter the directory, whereas the file gets the usual permissions.
     Path directory = Files.createTempDirectory("agent-sync-threads-").toAbsolutePath();
     Path file = directory.resolve("dump.json");
     try {
-      try (CarrierHold hold = new CarrierHold()) {
-        if (!hold.occupyAll()) {
-          return Optional.empty();
-        }
-        jvm.dumpThreads(file.toString(), ThreadDumpFormat.JSON);
-      }
+      directory.toFile().deleteOnExit();
+      file.toFile().deleteOnExit();
+      jvm.dumpThreads(file.toString(), ThreadDumpFormat.JSON);
       try (InputStream in = Files.newInputStream(file)) {
-        return Optional.of(read(in, wanted));
+        return read(in);
       }
     } finally {
       Files.deleteIfExists(file);
@@ -73,37 +58,25 @@ final class FullDump {
     }
   }
 
-  static FullDump read(InputStream in, Set<Long> wanted) {
-    FullDump dump = new FullDump(wanted);
+  static FullDump read(InputStream in) {
+    FullDump dump = new FullDump();
     DumpedThread.readAll(in, dump::add);
     return dump;
   }
 
-  /** Returns whether the disk has room for the largest dump that the heap allows. */
-  static boolean fitsOnDisk() throws IOException {
-    long heap = Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
-    Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
-    return Files.getFileStore(temporary).getUsableSpace() / DISK_PER_HEAP > heap;
+  /** Returns the IDs of the threads that were {@linkplain StackReader#isBackgroundWork working}. */
+  Set<Long> working() {
+    return working;
   }
 
-  /** Returns how many threads the JVM had. */
-  int threads() {
-    return threads;
-  }
-
-  /** Returns the threads that were asked for, without those that were not running. */
-  Map<Long, ThreadDump> stacks() {
-    return stacks;
-  }
-
-  /** Returns the owner of the monitor on which a thread was blocked. */
-  @Nullable ThreadRef blockerOf(long thread) {
+  /** Returns the monitor on which a thread was blocked, if its owner is known. */
+  @Nullable Wanted wantedBy(long thread) {
     String monitor = wantedMonitors.get(thread);
-    return monitor == null ? null : monitorOwners.get(monitor);
+    ThreadRef owner = monitor == null ? null : monitorOwners.get(monitor);
+    return monitor == null || owner == null ? null : new Wanted(monitor, owner);
   }
 
   private void add(DumpedThread dumped) {
-    threads++;
     ThreadRef thread = ThreadRef.of(dumped.id(), dumped.name());
     if (!dumped.blockedOn().isEmpty()) {
       wantedMonitors.put(thread.id(), dumped.blockedOn());
@@ -114,9 +87,11 @@ final class FullDump {
         monitorOwners.put(monitor, thread);
       }
     }
-    if (wanted.contains(thread.id())) {
-      Thread.State state = Thread.State.valueOf(dumped.state());
-      stacks.put(thread.id(), new ThreadDump(thread.name(), state, parse(dumped.frames())));
+    List<StackTraceElement> stack = parse(dumped.frames());
+    if (!stack.isEmpty()
+        && StackReader.isBackgroundWork(
+            new ThreadDump(thread.name(), Thread.State.valueOf(dumped.state()), stack))) {
+      working.add(thread.id());
     }
   }
 

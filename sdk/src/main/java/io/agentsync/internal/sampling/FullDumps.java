@@ -2,87 +2,98 @@ package io.agentsync.internal.sampling;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rations {@link FullDump}s, so that their cost does not grow with the application's threads.
+ * Takes a {@link FullDump} during a <em>standstill</em>, in which no virtual thread runs, and keeps
+ * it for as long as that lasts.
  *
- * <p>The JVM does not count its virtual threads, and a dump cannot be stopped. But there cannot be
- * more threads than the last dump has shown, plus the IDs that have been drawn since.
+ * <p>Java 25 can crash if a virtual thread gets or leaves a carrier in the microseconds in which a
+ * dump reads it (JDK-8364343). So each dump doubles the standstill that the next one needs. A
+ * healthy program gets only a few dumps in its life, whereas a deadlock lasts long enough.
  */
 final class FullDumps {
 
-  /** A dump of this many threads holds up the virtual ones for a tenth of a second. */
-  static final int MOST_THREADS = 2_000;
+  /** The JVM does not count its virtual threads, but their IDs say how many there have been. */
+  static final int LAST_ID = 5_000;
 
-  private static final Duration AFTER_FAILURE = Duration.ofMinutes(1);
+  /** Less than the time between two readings of a stalled thread. */
+  private static final Duration FIRST_STANDSTILL = Duration.ofSeconds(4);
 
-  /** Allows one attempt in each round. */
-  private static final Duration WHILE_BUSY = Duration.ofMillis(500);
+  /** A carrier ends 30 seconds after its last work, so a longer gap could hide that work. */
+  private static final long LONGEST_GAP_NANOS = Duration.ofSeconds(20).toNanos();
 
   interface Source {
-    Optional<FullDump> take(Set<Long> wanted) throws IOException;
+    FullDump take() throws IOException;
   }
 
-  private final Duration pausePerThread;
   private final Source source;
+  private final Supplier<Map<Long, Long>> carriers;
   private final LongSupplier nanos;
   private final LongSupplier ids;
-  private long threads;
-  private long idAtDump;
-  private long due;
+  private Map<Long, Long> cpuNanos = Map.of();
+  private long checkedAt;
+  private long stillSince;
+  private long required = FIRST_STANDSTILL.toNanos();
+  private boolean tooManyThreads;
+  private @Nullable FullDump dump;
 
   /**
-   * @param pausePerThread how long to rest after a dump, for each thread in it
+   * Begins without a dump.
+   *
+   * @param carriers returns the CPU time of each carrier, by its ID
+   * @param ids draws the next ID of a thread
    */
-  FullDumps(Duration pausePerThread) {
-    this(pausePerThread, FullDump::take, System::nanoTime, ThreadRef::drawId);
-  }
-
-  FullDumps(Duration pausePerThread, Source source, LongSupplier nanos, LongSupplier ids) {
-    this.pausePerThread = pausePerThread;
+  FullDumps(
+      Source source, Supplier<Map<Long, Long>> carriers, LongSupplier nanos, LongSupplier ids) {
     this.source = source;
+    this.carriers = carriers;
     this.nanos = nanos;
     this.ids = ids;
-    this.due = nanos.getAsLong();
+    this.checkedAt = nanos.getAsLong();
+    this.stillSince = checkedAt;
   }
 
-  /** Takes a dump if one is due, and is certain to be small. */
-  Optional<FullDump> ifSmall(Set<Long> wanted) {
-    return take(wanted, false);
-  }
-
-  /** Takes a dump if one is due, and cannot fill the disk. */
-  Optional<FullDump> atAnySize() {
-    return take(Set.of(), true);
-  }
-
-  private Optional<FullDump> take(Set<Long> wanted, boolean anySize) {
-    if (nanos.getAsLong() - due < 0) {
-      return Optional.empty();
-    }
-    long id = ids.getAsLong();
-    try {
-      if (threads + id - idAtDump > MOST_THREADS && !(anySize && FullDump.fitsOnDisk())) {
-        return Optional.empty();
+  /**
+   * Returns a dump since which no virtual thread has run, if there is one or it may be taken now.
+   *
+   * @param suffices whether a dump that is already there answers the caller's question
+   */
+  @Nullable FullDump current(Predicate<FullDump> suffices) {
+    checkCarriers();
+    if ((dump == null || !suffices.test(dump)) && checkedAt - stillSince >= required && isSmall()) {
+      required *= 2;
+      try {
+        dump = source.take();
+      } catch (IOException | RuntimeException | LinkageError e) {
+        LoggerFactory.getLogger(FullDumps.class)
+            .debug("The virtual threads of this process could not be listed.", e);
       }
-      // An OutOfMemoryError leaves this pause too.
-      due = nanos.getAsLong() + AFTER_FAILURE.toNanos();
-      Optional<FullDump> dump = source.take(wanted);
-      if (dump.isPresent()) {
-        threads = dump.get().threads();
-        idAtDump = id;
-      }
-      Duration pause = dump.isPresent() ? pausePerThread.multipliedBy(threads) : WHILE_BUSY;
-      due = nanos.getAsLong() + pause.toNanos();
-      return dump;
-    } catch (IOException | RuntimeException | LinkageError e) {
-      LoggerFactory.getLogger(FullDumps.class)
-          .debug("The virtual threads of this process could not be listed.", e);
-      return Optional.empty();
+      checkCarriers();
     }
+    return dump;
+  }
+
+  private void checkCarriers() {
+    long now = nanos.getAsLong();
+    Map<Long, Long> latest = carriers.get();
+    if (now - checkedAt > LONGEST_GAP_NANOS
+        || latest.containsValue(ThreadProbe.UNKNOWN)
+        || !cpuNanos.entrySet().containsAll(latest.entrySet())) {
+      stillSince = now;
+      dump = null;
+    }
+    cpuNanos = latest;
+    checkedAt = now;
+  }
+
+  private boolean isSmall() {
+    tooManyThreads = tooManyThreads || ids.getAsLong() > LAST_ID;
+    return !tooManyThreads;
   }
 }

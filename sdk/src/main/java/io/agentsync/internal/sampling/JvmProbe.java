@@ -45,8 +45,8 @@ final class JvmProbe implements ThreadProbe {
   }
 
   @Override
-  public Optional<Map<Long, ThreadDump>> dumpVirtual(Set<Long> ids) {
+  public Optional<Set<Long>> workingThreads() {
     ThreadProbe probe = management();
-    return probe == null ? Optional.empty() : probe.dumpVirtual(ids);
+    return probe == null ? Optional.empty() : probe.workingThreads();
   }
 }

@@ -2,8 +2,8 @@ package io.agentsync.internal.sampling;
 
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,49 +34,47 @@ final class LockChains {
    */
   private static final int CONFIRMATIONS = 20;
 
-  /** Keeps the dumps at half a percent of a core. */
-  private static final Duration PAUSE_PER_THREAD = Duration.ofMillis(10);
+  /** How a thread waits for a lock. */
+  private enum Wait {
+    /** It is going to give up. */
+    TIMED,
+    /** An interrupt may end the wait. */
+    PARKED,
+    /** Nothing but the monitor ends the wait. */
+    BLOCKED
+  }
 
-  /** A dump that may be large is harmless only if no virtual thread has run for this long. */
-  private static final long STANDSTILL_NANOS = Duration.ofSeconds(9).toNanos();
-
-  /** Longer than the time between two readings of a stalled thread. */
-  private static final long FORGET_NANOS = Duration.ofSeconds(15).toNanos();
-
-  /**
-   * A thread wants a lock.
-   *
-   * @param timed whether it is going to give up
-   */
-  private record Link(ThreadRef owner, boolean timed) {}
-
-  /**
-   * When a thread was first and last seen blocked on a monitor with an unknown owner.
-   *
-   * @param carrierNanos the CPU time of all carriers, which has not changed in between
-   */
-  private record Blocked(long first, long last, long carrierNanos) {}
+  /** A thread wants a lock. */
+  private record Link(ThreadRef owner, Wait waiting) {
+    static Link of(ThreadInfo lock, Thread.State state) {
+      return new Link(
+          ThreadRef.of(lock.getLockOwnerId(), lock.getLockOwnerName()),
+          switch (state) {
+            case BLOCKED -> Wait.BLOCKED;
+            case WAITING -> Wait.PARKED;
+            default -> Wait.TIMED;
+          });
+    }
+  }
 
   private final ThreadMXBean threads;
   private final ThreadProbe probe;
-  private final FullDumps fullDumps = new FullDumps(PAUSE_PER_THREAD);
-  private final Map<Long, Blocked> blocked = new HashMap<>();
+  private final FullDumps fullDumps;
 
-  /** The links of the known deadlocks, which therefore need no further dump. */
-  private final Map<Long, Link> inDeadlocks = new HashMap<>();
+  /** The links of deadlocks of monitors, which last forever, and so outlive their dump. */
+  private final Map<Long, Link> forever = new HashMap<>();
 
-  LockChains(ThreadMXBean threads, ThreadProbe probe) {
+  LockChains(ThreadMXBean threads, ThreadProbe probe, FullDumps fullDumps) {
     this.threads = threads;
     this.probe = probe;
+    this.fullDumps = fullDumps;
   }
 
   /** Adds the owners of the locks to the dumps of threads. */
   Map<Thread, ThreadDump> follow(Map<Thread, ThreadDump> dumps) {
-    long now = System.nanoTime();
-    blocked.values().removeIf(it -> now - it.last() > FORGET_NANOS);
     Map<Thread, ThreadDump> followed = new HashMap<>();
     try (StandIn standIn = new StandIn(threads)) {
-      Reading reading = new Reading(dumps.keySet(), standIn, now);
+      Reading reading = new Reading(dumps.keySet(), standIn);
       dumps.forEach((thread, dump) -> followed.put(thread, reading.follow(thread, dump)));
     }
     return followed;
@@ -88,15 +86,11 @@ final class LockChains {
     private final Map<Long, Optional<Link>> links = new HashMap<>();
     private final Map<Long, Boolean> confirmed = new HashMap<>();
     private final StandIn standIn;
-    private final long now;
     private @Nullable Map<Long, Thread> platformThreads;
-    private long carrierNanos = -1;
-    private @Nullable FullDump full;
 
-    Reading(Set<Thread> dumped, StandIn standIn, long now) {
+    Reading(Set<Thread> dumped, StandIn standIn) {
       dumped.forEach(it -> known.put(it.threadId(), it));
       this.standIn = standIn;
-      this.now = now;
     }
 
     ThreadDump follow(Thread start, ThreadDump dump) {
@@ -115,12 +109,10 @@ final class LockChains {
       }
       boolean deadlocked =
           chain.containsKey(id)
-              && chain.values().stream().noneMatch(Link::timed)
+              && chain.values().stream().noneMatch(it -> it.waiting() == Wait.TIMED)
               && chain.entrySet().stream().allMatch(it -> holds(it.getKey(), chain));
-      if (deadlocked) {
-        inDeadlocks.putAll(chain);
-      } else {
-        inDeadlocks.remove(start.threadId());
+      if (deadlocked && chain.values().stream().allMatch(it -> it.waiting() == Wait.BLOCKED)) {
+        forever.putAll(chain);
       }
       List<String> owners = new ArrayList<>();
       chain.values().forEach(it -> owners.add(it.owner().name()));
@@ -143,10 +135,15 @@ final class LockChains {
 
     private boolean isStill(long id, Link link) {
       Link again = read(id);
-      return again != null && again.owner().id() == link.owner().id() && !again.timed();
+      return again != null
+          && again.owner().id() == link.owner().id()
+          && again.waiting() == link.waiting();
     }
 
     private @Nullable Link read(long id) {
+      if (forever.containsKey(id)) {
+        return forever.get(id);
+      }
       Thread thread = known.containsKey(id) ? known.get(id) : platformThreads().get(id);
       if (thread != null && thread.isVirtual()) {
         return ofVirtual(thread);
@@ -155,10 +152,10 @@ final class LockChains {
       }
       ThreadInfo info = threads.getThreadInfo(id);
       if (info == null) {
-        // It is a virtual thread that runs no agent, and is not worth a dump of its own.
-        return ofMonitor(id);
+        // It is a virtual thread that runs no agent.
+        return fromDump(fullDumps.current(any -> true), id, true);
       } else if (wantsOwnedLock(info)) {
-        return new Link(ownerIn(info), info.getThreadState() == Thread.State.TIMED_WAITING);
+        return Link.of(info, info.getThreadState());
       }
       // The JVM names no owner if a virtual thread holds the monitor.
       return thread != null && thread.getState() == Thread.State.BLOCKED ? ofBlocked(thread) : null;
@@ -171,14 +168,29 @@ final class LockChains {
       }
       ThreadInfo standing =
           state == Thread.State.RUNNABLE ? null : standIn.parkOn(LockSupport.getBlocker(thread));
-      return standing != null && wantsOwnedLock(standing)
-          ? new Link(ownerIn(standing), state == Thread.State.TIMED_WAITING)
-          : null;
+      return standing != null && wantsOwnedLock(standing) ? Link.of(standing, state) : null;
     }
 
     private @Nullable Link ofBlocked(Thread thread) {
-      dumpFor(thread);
-      return ofMonitor(thread.threadId());
+      long id = thread.threadId();
+      FullDump dump = fullDumps.current(it -> fromDump(it, id, thread.isVirtual()) != null);
+      return fromDump(dump, id, thread.isVirtual());
+    }
+
+    /** A dump is still true of the virtual threads, but platform threads may have moved on. */
+    private @Nullable Link fromDump(@Nullable FullDump dump, long id, boolean virtual) {
+      FullDump.Wanted wanted = dump == null ? null : dump.wantedBy(id);
+      if (wanted == null) {
+        return null;
+      }
+      long[] owner = {wanted.owner().id()};
+      ThreadInfo platform =
+          threads.getThreadInfo(owner[0]) == null
+              ? null
+              : threads.getThreadInfo(owner, true, false)[0];
+      return platform == null || (virtual && holdsMonitor(platform, wanted.monitor()))
+          ? new Link(wanted.owner(), Wait.BLOCKED)
+          : null;
     }
 
     private Map<Long, Thread> platformThreads() {
@@ -189,40 +201,10 @@ final class LockChains {
       }
       return platformThreads;
     }
-
-    private void dumpFor(Thread thread) {
-      if (full != null || inDeadlocks.containsKey(thread.threadId())) {
-        return;
-      }
-      if (carrierNanos < 0) {
-        carrierNanos =
-            platformThreads().values().stream()
-                .filter(ThreadProbe::isCarrier)
-                .mapToLong(it -> Math.max(0, probe.cpuNanos(it)))
-                .sum();
-      }
-      Blocked before = blocked.get(thread.threadId());
-      long first = before != null && before.carrierNanos() == carrierNanos ? before.first() : now;
-      blocked.put(thread.threadId(), new Blocked(first, now, carrierNanos));
-      if (now - first >= STANDSTILL_NANOS) {
-        full = fullDumps.atAnySize().orElse(null);
-      } else if (thread.isVirtual() || before != null) {
-        // A platform thread also looks like this once if its monitor has just been released.
-        full = fullDumps.ifSmall(Set.of()).orElse(null);
-      }
-    }
-
-    private @Nullable Link ofMonitor(long id) {
-      if (full == null) {
-        return inDeadlocks.get(id);
-      }
-      ThreadRef owner = full.blockerOf(id);
-      return owner == null ? null : new Link(owner, false);
-    }
   }
 
-  private static ThreadRef ownerIn(ThreadInfo info) {
-    return ThreadRef.of(info.getLockOwnerId(), info.getLockOwnerName());
+  private static boolean holdsMonitor(ThreadInfo thread, String monitor) {
+    return Arrays.stream(thread.getLockedMonitors()).anyMatch(it -> it.toString().equals(monitor));
   }
 
   /** A thread in {@code Object.wait} also names a monitor and its owner, but does not want it. */

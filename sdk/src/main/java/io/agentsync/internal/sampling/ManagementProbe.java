@@ -4,11 +4,11 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Inspects threads through {@code java.management}. That module is optional, so only this class and
@@ -19,14 +19,12 @@ final class ManagementProbe implements ThreadProbe {
   /** Reaches the bottom of any ordinary stack, and bounds the pause for a runaway recursion. */
   private static final int DEEPEST = 1024;
 
-  /** At the largest size, this still allows a dump every five seconds. */
-  private static final Duration PAUSE_PER_THREAD = Duration.ofMillis(2);
-
   private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
   private final List<GarbageCollectorMXBean> collectors =
       ManagementFactory.getGarbageCollectorMXBeans();
-  private final LockChains locks = new LockChains(threads, this);
-  private final FullDumps fullDumps = new FullDumps(PAUSE_PER_THREAD);
+  private final FullDumps fullDumps =
+      new FullDumps(FullDump::take, this::carrierCpuNanos, System::nanoTime, ThreadRef::drawId);
+  private final LockChains locks = new LockChains(threads, this, fullDumps);
 
   private ManagementProbe() {}
 
@@ -80,10 +78,16 @@ final class ManagementProbe implements ThreadProbe {
   }
 
   @Override
-  public Optional<Map<Long, ThreadDump>> dumpVirtual(Set<Long> ids) {
+  public Optional<Set<Long>> workingThreads() {
     // With this setting, a dump leaves out threads that are running.
     return "false".equalsIgnoreCase(System.getProperty("jdk.trackAllThreads"))
         ? Optional.empty()
-        : fullDumps.ifSmall(ids).map(FullDump::stacks);
+        : Optional.ofNullable(fullDumps.current(any -> true)).map(FullDump::working);
+  }
+
+  private Map<Long, Long> carrierCpuNanos() {
+    return applicationThreads().stream()
+        .filter(ThreadProbe::isCarrier)
+        .collect(Collectors.toMap(Thread::threadId, this::cpuNanos));
   }
 }

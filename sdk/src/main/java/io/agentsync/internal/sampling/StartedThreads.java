@@ -78,7 +78,7 @@ final class StartedThreads {
 
   synchronized boolean isEmpty() {
     return markers.isEmpty()
-        && virtual.isEmpty()
+        && !virtual.mayBeAlive()
         && inStages.isEmpty()
         && ForkJoinPool.commonPool().isQuiescent();
   }
@@ -98,15 +98,10 @@ final class StartedThreads {
   private WeakReference<StartedThreads> addChild() {
     long marker = ThreadRef.drawId();
     WeakReference<StartedThreads> ofChild = new WeakReference<>(this);
-    if (virtual.isFull()) {
-      // Telling the kind of a thread takes longer than starting a virtual one.
-      add(marker);
-      return virtual.addToCrowd(ofChild);
-    } else if (isConstructingVirtualThread()) {
-      virtual.add(marker - 1, ofChild);
-    } else {
-      add(marker);
+    if (isConstructingVirtualThread()) {
+      return virtual.add(marker - 1, ofChild);
     }
+    add(marker);
     return ofChild;
   }
 

@@ -1,75 +1,55 @@
 package io.agentsync.internal.sampling;
 
-import java.lang.ref.Reference;
-import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
 
 /**
- * The IDs of the virtual threads that one agent has started, and that may be running. Nothing lists
- * such threads cheaply, so each is remembered for as long as an object exists that only the thread
- * refers to. This class is thread-safe.
+ * The virtual threads that one agent has started. Nothing says cheaply whether they have ended, so
+ * each gets an object that only such threads refer to, and counts until that has been collected.
+ * This class is thread-safe.
  *
  * @param <T> the type of those objects
  */
 final class StartedVirtualThreads<T> {
 
-  private static final class Started extends WeakReference<Object> {
-    final long id;
+  /** Threads share an object, but not for so long that only a full collection would remove it. */
+  private static final long SHARE_NANOS = Duration.ofMillis(500).toNanos();
 
-    Started(long id, Object ofThread, ReferenceQueue<Object> ended) {
-      super(ofThread, ended);
-      this.id = id;
+  private final Set<Long> ids = new HashSet<>();
+  private final Deque<WeakReference<T>> ofThreads = new ArrayDeque<>();
+  private long sharedSince;
+
+  /** Notes a new thread, and returns the object that it has to refer to. */
+  synchronized T add(long id, T fresh) {
+    if (id <= FullDumps.LAST_ID) {
+      ids.add(id);
     }
-  }
-
-  private final Set<Started> started = new HashSet<>();
-  private final ReferenceQueue<Object> ended = new ReferenceQueue<>();
-
-  /** The one object of all the threads that were too many to be told apart. */
-  private WeakReference<T> ofCrowd = new WeakReference<>(null);
-
-  synchronized void add(long id, T ofThread) {
-    started.add(new Started(id, ofThread, ended));
-  }
-
-  /** Returns whether there are as many threads as a dump may have. */
-  synchronized boolean isFull() {
-    forgetEnded();
-    return started.size() >= FullDumps.MOST_THREADS;
-  }
-
-  /** Notes a thread without its ID, and returns the object that the thread has to refer to. */
-  synchronized T addToCrowd(T fresh) {
-    T shared = ofCrowd.get();
-    if (shared != null) {
+    long now = System.nanoTime();
+    T shared = ofThreads.isEmpty() ? null : ofThreads.getLast().get();
+    if (shared != null && now - sharedSince < SHARE_NANOS) {
       return shared;
     }
-    ofCrowd = new WeakReference<>(fresh);
+    forgetEnded();
+    ofThreads.add(new WeakReference<>(fresh));
+    sharedSince = now;
     return fresh;
   }
 
-  synchronized boolean isEmpty() {
+  synchronized boolean mayBeAlive() {
     forgetEnded();
-    return started.isEmpty() && ofCrowd.refersTo(null);
+    return !ofThreads.isEmpty();
   }
 
-  /** Returns the IDs, unless some are not known. */
-  synchronized Optional<Set<Long>> ids() {
-    forgetEnded();
-    if (!ofCrowd.refersTo(null)) {
-      return Optional.empty();
-    }
-    Set<Long> ids = new HashSet<>();
-    started.forEach(it -> ids.add(it.id));
-    return Optional.of(ids);
+  /** Returns whether one of the threads is among those of a full dump. */
+  synchronized boolean includeAny(Set<Long> dumped) {
+    return dumped.stream().anyMatch(ids::contains);
   }
 
   private void forgetEnded() {
-    for (Reference<?> gone = ended.poll(); gone != null; gone = ended.poll()) {
-      started.remove(gone);
-    }
+    ofThreads.removeIf(it -> it.refersTo(null));
   }
 }

@@ -44,9 +44,6 @@ interface ThreadProbe {
   /** Dumps all the given threads in one pause, and omits those that have ended. */
   Map<Thread, ThreadDump> dump(Set<Thread> threads);
 
-  /**
-   * Dumps virtual threads of which only the IDs are known, and omits those that are not running.
-   * Returns nothing if that is not possible, or would cost too much at present.
-   */
-  Optional<Map<Long, ThreadDump>> dumpVirtual(Set<Long> ids);
+  /** Returns the IDs of all threads that are working, virtual ones included, if that is known. */
+  Optional<Set<Long>> workingThreads();
 }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
@@ -175,14 +176,17 @@ class ThreadSampler implements Runnable {
       others.addAll(probe.applicationThreads());
       others.removeIf(it -> ofAgents.contains(it.threadId()) || ThreadProbe.isCarrier(it));
     }
-    checked.forEach(it -> it.checkBackground(others, probe));
-    List<VirtualWork> virtual = checked.stream().flatMap(it -> it.virtualWork().stream()).toList();
-    virtual.forEach(it -> it.check(ofAgents));
-    if (virtual.stream().anyMatch(VirtualWork::needsDump)) {
-      Set<Long> ids = new HashSet<>();
-      virtual.forEach(it -> ids.addAll(it.ids()));
-      probe.dumpVirtual(ids).ifPresent(dumps -> virtual.forEach(it -> it.read(dumps)));
-    }
+    Optional<Set<Long>> working =
+        checked.stream().anyMatch(AgentWatch::dependsOnVirtualThreads)
+            ? probe.workingThreads().map(it -> without(it, ofAgents))
+            : Optional.empty();
+    checked.forEach(it -> it.checkBackground(others, working, probe));
+  }
+
+  private static Set<Long> without(Set<Long> threads, Set<Long> some) {
+    Set<Long> rest = new HashSet<>(threads);
+    rest.removeAll(some);
+    return rest;
   }
 
   /** Does not wait for the next regular dump, because a wait needs only a few of these dumps. */

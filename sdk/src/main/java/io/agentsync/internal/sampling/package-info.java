@@ -5,7 +5,7 @@
  *
  * <p>For Java agents, start with {@code ThreadSampler}. {@code SampledAgents} tracks their progress
  * in memory, {@code AgentWatch} decides what to write, and {@code StackReader} interprets a stack.
- * The JVM says less about virtual threads, which {@code LockChains} and {@code VirtualWork} make up
+ * The JVM says less about virtual threads, which {@code LockChains} and {@code FullDumps} make up
  * for. Commands are sampled through their processes instead.
  *
  * <p>Samples contain names and line numbers, but no arguments, environment or data.

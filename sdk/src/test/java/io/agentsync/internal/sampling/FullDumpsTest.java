@@ -6,63 +6,91 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.Map;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
+/** Real dumps are left to {@code HungAgentsTest}, because other tests run virtual threads here. */
 class FullDumpsTest {
 
   private long nanos;
   private long lastId = 30;
-  private int alive = 30;
+  private Map<Long, Long> carriers = Map.of(20L, 1L, 21L, 1L);
   private int attempts;
   private boolean diskIsFull;
+  private Runnable duringDump = () -> {};
 
   private final FullDumps dumps =
-      new FullDumps(Duration.ofMillis(10), this::take, () -> nanos, () -> lastId);
+      new FullDumps(this::take, () -> carriers, () -> nanos, () -> lastId++);
 
   @Test
-  void aJvmThatMayHaveManyThreadsIsNotDumped() {
-    lastId = 100_000;
+  void oneDumpServesAWholeStandstill() {
+    assertThat(askFor(3_600)).isNotNull();
+    assertThat(attempts).isOne();
+  }
 
-    assertThat(dumps.ifSmall(Set.of())).isEmpty();
+  @Test
+  void thereIsNoDumpWhileVirtualThreadsKeepRunning() {
+    askFor(3_600, second -> runOnACarrier(second / 3));
+
     assertThat(attempts).isZero();
   }
 
   @Test
-  void threadsThatHadEndedAtTheLastDumpDoNotCount() {
-    for (int i = 0; i < 10; i++) {
-      lastId += 1_500;
-      nanos += Duration.ofSeconds(1).toNanos();
+  void aProgramWithLongCallsGetsOnlyAFewDumps() {
+    askFor(86_400, second -> runOnACarrier(second / 60));
 
-      assertThat(dumps.ifSmall(Set.of())).isPresent();
-    }
+    assertThat(attempts).isEqualTo(4);
   }
 
   @Test
-  void thePauseGrowsWithTheLastDump() {
-    alive = 1_000;
-    assertThat(dumps.atAnySize()).isPresent();
+  void aDumpIsOutdatedOnceAVirtualThreadHasRun() {
+    askFor(5);
+    runOnACarrier(2);
 
-    nanos += Duration.ofMillis(9_999).toNanos();
-    assertThat(dumps.atAnySize()).isEmpty();
-    nanos += Duration.ofMillis(1).toNanos();
-    assertThat(dumps.atAnySize()).isPresent();
+    assertThat(askFor(1)).isNull();
   }
 
   @Test
-  void aFailedDumpIsRetriedAfterAMinute() {
+  void aDumpIsOutdatedIfAVirtualThreadHasRunMeanwhile() {
+    duringDump = () -> runOnACarrier(2);
+
+    assertThat(askFor(5)).isNull();
+    assertThat(attempts).isOne();
+  }
+
+  @Test
+  void aDumpIsOutdatedIfACarrierMayHaveComeAndGone() {
+    askFor(5);
+    nanos += Duration.ofSeconds(30).toNanos();
+
+    assertThat(askFor(1)).isNull();
+  }
+
+  @Test
+  void theEndOfIdleCarriersKeepsTheDump() {
+    askFor(5);
+    carriers = Map.of();
+
+    assertThat(askFor(1)).isNotNull();
+  }
+
+  @Test
+  void aJvmThatHasHadManyThreadsIsNotDumped() {
+    lastId = 100_000;
+
+    askFor(3_600);
+
+    assertThat(attempts).isZero();
+  }
+
+  @Test
+  void aFailedDumpIsRetriedLessAndLessOften() {
     diskIsFull = true;
-    for (int second = 0; second <= 60; second++) {
-      assertThat(dumps.ifSmall(Set.of())).isEmpty();
-      nanos += Duration.ofSeconds(1).toNanos();
-    }
 
-    assertThat(attempts).isEqualTo(2);
+    assertThat(askFor(3_600)).isNull();
+    assertThat(attempts).isEqualTo(10);
   }
 
   @Test
@@ -75,55 +103,53 @@ class FullDumpsTest {
             {"tid": "3", "name": "c", "blockedOn": "M@1", "monitorsOwned": [{"locks": ["M@1"]}]}
             """);
 
-    assertThat(dump.blockerOf(3)).isEqualTo(new ThreadRef(1, "#1"));
+    assertThat(dump.wantedBy(3)).isEqualTo(new FullDump.Wanted("M@1", new ThreadRef(1, "#1")));
   }
 
   @Test
-  @Timeout(60)
-  void aRealDumpHasTheStackOfAVirtualThread() throws Exception {
-    CountDownLatch never = new CountDownLatch(1);
-    Thread virtual =
-        Thread.ofVirtual()
-            .name("say \"hi\"\n")
-            .start(() -> {
-              try {
-                never.await();
-              } catch (InterruptedException end) {
-                Thread.currentThread().interrupt();
-              }
-            });
-    try {
-      while (virtual.getState() != Thread.State.WAITING) {
-        Thread.sleep(1);
-      }
-      Optional<FullDump> dump;
-      do {
-        Thread.sleep(5);
-        dump = FullDump.take(Set.of(virtual.threadId()));
-      } while (dump.isEmpty());
-      ThreadDump dumped = dump.get().stacks().get(virtual.threadId());
+  void aSleepingTaskIsWorking_andAnIdleOneIsNot() {
+    FullDump dump =
+        read(
+            """
+            {"tid": "1", "state": "TIMED_WAITING", "stack": [
+              "java.base/java.lang.Thread.sleep(Thread.java:540)", "app//Saver.save(Unknown Source)"]},
+            {"tid": "2", "state": "WAITING", "stack": [
+              "java.base/java.util.concurrent.LinkedBlockingQueue.take(LinkedBlockingQueue.java:435)",
+              "Saver.save(Saver.java:8)"]}
+            """);
 
-      assertThat(StackReader.read(dumped, false, 0))
-          .isEqualTo(StackReader.read(ThreadDump.of(virtual, virtual.getStackTrace()), false, 0));
-    } finally {
-      virtual.interrupt();
-    }
+    assertThat(dump.working()).containsExactly(1L);
   }
 
-  private Optional<FullDump> take(Set<Long> wanted) throws IOException {
+  private void runOnACarrier(long cpuNanos) {
+    carriers = Map.of(20L, 1L, 21L, cpuNanos);
+  }
+
+  private @Nullable FullDump askFor(int seconds) {
+    return askFor(seconds, second -> {});
+  }
+
+  private @Nullable FullDump askFor(int seconds, IntConsumer beforeEach) {
+    FullDump last = null;
+    for (int second = 0; second < seconds; second++) {
+      beforeEach.accept(second);
+      nanos += Duration.ofSeconds(1).toNanos();
+      last = dumps.current(any -> true);
+    }
+    return last;
+  }
+
+  private FullDump take() throws IOException {
     attempts++;
     if (diskIsFull) {
       throw new IOException("No space left on device");
     }
-    return Optional.of(
-        read(
-            IntStream.range(0, alive)
-                .mapToObj("{\"tid\": \"%d\"}"::formatted)
-                .collect(Collectors.joining(","))));
+    duringDump.run();
+    return read("");
   }
 
   private static FullDump read(String threads) {
     String json = "{\"threadContainers\": [{\"threads\": [" + threads + "]}]}";
-    return FullDump.read(new ByteArrayInputStream(json.getBytes(StandardCharsets.UTF_8)), Set.of());
+    return FullDump.read(new ByteArrayInputStream(json.getBytes(StandardCharsets.UTF_8)));
   }
 }

@@ -2,17 +2,14 @@ package io.agentsync.internal.sampling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Inspects real threads. */
 class JvmProbeTest {
@@ -62,23 +59,5 @@ class JvmProbeTest {
         thread.join();
       }
     }
-  }
-
-  @Test
-  @Timeout(60)
-  void noVirtualThreadRunsWhileTheCarriersAreHeld() throws InterruptedException {
-    AtomicInteger runs = new AtomicInteger();
-    Thread late = Thread.ofVirtual().unstarted(runs::incrementAndGet);
-    while (late.getState() == Thread.State.NEW) {
-      try (CarrierHold hold = new CarrierHold()) {
-        if (hold.occupyAll()) {
-          late.start();
-          assertThat(late.join(Duration.ofMillis(100))).isFalse();
-        }
-      }
-    }
-
-    late.join();
-    assertThat(runs).hasValue(1);
   }
 }

@@ -2,12 +2,10 @@ package io.agentsync.internal.sampling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.ref.Reference;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.stream.Stream;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,44 +33,31 @@ class StartedThreadsTest {
   }
 
   @Test
-  void onlyTheVirtualThreadsAreKnownByTheirIds() {
+  void aPlatformThreadIsNotTakenForAVirtualOne() {
     Runnable end = started.followCallingThread();
-    Thread virtual = Thread.ofVirtual().unstarted(() -> {});
     Thread platform = new Thread("platform");
     end.run();
 
-    assertThat(started.virtual.ids()).contains(Set.of(virtual.threadId()));
-    assertThat(started.among(List.of(virtual, platform))).containsExactly(platform);
+    assertThat(started.virtual.mayBeAlive()).isFalse();
+    assertThat(started.among(List.of(platform))).containsExactly(platform);
   }
 
   @Test
   @Timeout(60)
-  void aVirtualThreadIsForgottenAfterItsEnd() throws InterruptedException {
+  void aVirtualThreadIsForgottenOnlyAfterItsEnd() throws InterruptedException {
+    Semaphore finish = new Semaphore(0);
     Runnable end = started.followCallingThread();
-    Thread virtual = Thread.startVirtualThread(() -> {});
+    Thread virtual = Thread.startVirtualThread(finish::acquireUninterruptibly);
     end.run();
+    System.gc();
+    assertThat(started.virtual.mayBeAlive()).isTrue();
+
+    finish.release();
     virtual.join();
 
-    while (!started.virtual.isEmpty()) {
+    while (started.virtual.mayBeAlive()) {
       System.gc();
       Thread.sleep(10);
-    }
-    assertThat(started.virtual.ids()).contains(Set.of());
-  }
-
-  @Test
-  void tooManyVirtualThreadsAreNotListed() {
-    Runnable end = started.followCallingThread();
-    List<Thread> threads =
-        Stream.generate(() -> Thread.ofVirtual().unstarted(() -> {}))
-            .limit(FullDumps.MOST_THREADS + 1)
-            .toList();
-    end.run();
-
-    try {
-      assertThat(started.virtual.ids()).isEmpty();
-    } finally {
-      Reference.reachabilityFence(threads);
     }
   }
 

@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,10 +84,8 @@ class ThreadSamplerTest {
     int othersPercent;
     long othersNanos;
     int listings;
-    int virtualDumps;
-
-    /** Empty if the virtual threads have ended, and null if they cannot be dumped. */
-    @Nullable List<String> virtualStack = List.of();
+    int fullDumps;
+    Optional<Set<Long>> working = Optional.empty();
 
     @Override
     public List<Thread> applicationThreads() {
@@ -115,13 +112,9 @@ class ThreadSamplerTest {
     }
 
     @Override
-    public Optional<Map<Long, ThreadDump>> dumpVirtual(Set<Long> ids) {
-      virtualDumps++;
-      Map<Long, ThreadDump> dumped = new HashMap<>();
-      if (virtualStack != null && !virtualStack.isEmpty()) {
-        ids.forEach(it -> dumped.put(it, StackReaderTest.dump("#" + it, virtualStack)));
-      }
-      return virtualStack == null ? Optional.empty() : Optional.of(dumped);
+    public Optional<Set<Long>> workingThreads() {
+      fullDumps++;
+      return working;
     }
   }
 
@@ -874,32 +867,22 @@ class ThreadSamplerTest {
   }
 
   @Test
-  void anAgentIsElsewhereWhileItsVirtualThreadIsWorking_andInItsWaitAfterward() {
-    beginFutureWaitBesideVirtual(List.of(SLEEP, "Reviewer.save"));
-    run(1);
-
-    probe.virtualStack = List.of();
-    run(5);
-
-    assertThat(places()).containsExactly(ELSEWHERE, IN_WAIT);
-  }
-
-  @Test
-  void anIdleVirtualThreadDoesNotDelayTheSample() {
-    beginFutureWaitBesideVirtual(List.of(FUTURE, "Reviewer.save"));
-
-    run(1);
-
-    assertThat(places()).containsExactly(IN_WAIT);
-  }
-
-  @Test
-  void aVirtualThreadThatHasEndedIsNotDumpedAgain() {
-    beginFutureWaitBesideVirtual(List.of());
+  void aVirtualThreadIsUnseenWithoutAFullDump() {
+    beginFutureWaitBesideAVirtualThread();
 
     run(60);
 
-    assertThat(probe.virtualDumps).isOne();
+    assertThat(places()).containsExactly(ExecutingThread.UNSEEN);
+  }
+
+  @Test
+  void theWorkOfOtherVirtualThreadsDoesNotCount() {
+    beginFutureWaitBesideAVirtualThread();
+    probe.working = Optional.of(Set.of(parked.threadId()));
+
+    run(60);
+
+    assertThat(places()).containsExactly(IN_WAIT);
   }
 
   @Test
@@ -908,27 +891,7 @@ class ThreadSamplerTest {
 
     run(60);
 
-    assertThat(probe.virtualDumps).isZero();
-  }
-
-  @Test
-  void aVirtualThreadThatCannotBeDumpedIsUnseen() {
-    beginFutureWaitBesideVirtual(null);
-
-    run(60);
-
-    assertThat(places()).containsExactly(ExecutingThread.UNSEEN);
-  }
-
-  @Test
-  void anOldDumpDoesNotProveThatAVirtualThreadIsStillIdle() {
-    beginFutureWaitBesideVirtual(List.of(FUTURE, "Reviewer.save"));
-    run(1);
-
-    probe.virtualStack = null;
-    run(20);
-
-    assertThat(places()).containsExactly(IN_WAIT, ExecutingThread.UNSEEN);
+    assertThat(probe.fullDumps).isZero();
   }
 
   @Test
@@ -1084,8 +1047,7 @@ class ThreadSamplerTest {
     agents.beginWait(future, A);
   }
 
-  private void beginFutureWaitBesideVirtual(@Nullable List<String> frames) {
-    probe.virtualStack = frames;
+  private void beginFutureWaitBesideAVirtualThread() {
     beginFutureWait();
     reachable.add(Thread.ofVirtual().unstarted(() -> {}));
   }
