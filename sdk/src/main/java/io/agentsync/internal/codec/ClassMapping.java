@@ -151,7 +151,8 @@ final class ClassMapping {
             own != null
                 ? properties
                 : others.stream().filter(it -> settable.test(it) || canReturn(it, field)).toList();
-        boolean mayBeLock = field.getGenericType() == Object.class;
+        boolean mayBeLock =
+            field.getGenericType() == Object.class && Modifier.isFinal(field.getModifiers());
         if (getters.isEmpty() && !mayBeConstant(field) && !mayBeLock) {
           withoutGetter.add(field.getName());
         } else {

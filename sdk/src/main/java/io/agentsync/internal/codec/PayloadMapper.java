@@ -5,6 +5,7 @@ import io.agentsync.model.text.Payloads;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -39,6 +40,7 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.introspect.AnnotatedField;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
@@ -107,7 +109,11 @@ final class PayloadMapper {
 
     /** An object that is given its clock from outside would be left without one. */
     private static boolean isOnlyATool(BeanPropertyDefinition property) {
+      AnnotatedField field = property.getField();
+      boolean isAssignable =
+          field != null && field.isPublic() && !Modifier.isFinal(field.getModifiers());
       return DatalessTypes.contain(property.getRawPrimaryType())
+          && !isAssignable
           && !property.hasSetter()
           && !property.hasConstructorParameter()
           && !property.isExplicitlyIncluded();
