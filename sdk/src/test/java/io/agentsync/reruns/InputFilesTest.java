@@ -266,11 +266,45 @@ class InputFilesTest {
   }
 
   @Test
-  void job16_anEditWhileALaterStageOnlyReadsItsOwnFileCounts() throws Exception {
-    run(job ->
-        List.of(readBoth(job), job.step("s", b, String.class, LIMIT, (me, it) -> format(me, a))));
+  void job16_aLaterStageMayHaveAnotherFileInItsInput() throws Exception {
+    Program program =
+        job ->
+            List.of(
+                readBoth(job), job.step("s", b, String.class, LIMIT, (me, it) -> format(me, a)));
+    run(program);
+    run(program);
 
-    assertThat(run(this::readBoth)).isEqualTo(List.of("a!", "b"));
+    assertThat(read).isEmpty();
+  }
+
+  @Test
+  void job16_theNextRoundOfAnEarlierStageIsALaterStage() throws Exception {
+    Program program =
+        job -> {
+          for (int round = 1; round <= 3; round++) {
+            job.step("write", List.of(round, a), String.class, LIMIT, (me, it) -> format(me, a));
+            job.step("review", List.of(round, a), String.class, LIMIT, (me, it) -> read(me, a));
+          }
+          return "";
+        };
+    run(program);
+    run(program);
+
+    assertThat(read).isEmpty();
+  }
+
+  @Test
+  void job16_theStageThatReplacesAnOutputNeedNotHaveItInItsInput() throws Exception {
+    FanOut.Worker<Path, String> copy = (me, it) -> "" + Files.writeString(b, read(me, a));
+
+    runAround(
+        a,
+        job ->
+            List.of(
+                job.step("copy", a, String.class, LIMIT, copy),
+                job.step("format", b, String.class, LIMIT, this::format)));
+
+    assertThat(b).hasContent("edited!");
   }
 
   @Test

@@ -249,6 +249,7 @@ public final class FanOutRunner<T> {
     StoredWorkers stored = lineup.stored();
     Matched matched = match(lineup, results, files);
     Map<String, FanOutWork.Task> tasks = matched.tasks();
+    job.files.noteWorkers(gatherId, tasks.keySet());
     if (stored.isFullWith(tasks.keySet())) {
       results.noteFull();
     }

@@ -165,7 +165,7 @@ final class FanOutWorker {
   /** Records what a block without a result may have written, unless the store is failing. */
   private void recordWork(Origin origin) {
     CommandWork done = origin.work().orElse(null);
-    if (done == null || (done.writes().isEmpty() && done.from() == done.to())) {
+    if (done == null) {
       return;
     }
     try {

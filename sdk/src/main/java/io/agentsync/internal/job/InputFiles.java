@@ -65,7 +65,7 @@ final class InputFiles {
   /**
    * Takes the paths in each input, by their digests.
    *
-   * @param followsFiles whether an earlier stage has files, which this stage may write
+   * @param followsFiles whether an earlier stage may have files, which this stage may write
    */
   InputFiles(JobFiles job, String stage, List<Map<String, Path>> paths, boolean followsFiles) {
     this.job = job;
@@ -123,9 +123,7 @@ final class InputFiles {
     if (of(input).isEmpty() && !followsFiles) {
       return Watch.NONE;
     }
-    if (followsFiles) {
-      job.beforeWrites();
-    }
+    job.beforeWrites();
     Map<Named, WatchedFiles.Before> before = new HashMap<>();
     of(input).forEach(it -> before.put(it, watched.before(it.path())));
     long from = System.currentTimeMillis();
@@ -146,14 +144,8 @@ final class InputFiles {
         }
       }
     });
-    // A worker that has only read its own files is not taken for the writer of others.
-    boolean mayHaveWritten = followsFiles && (files.isEmpty() || !writes.isEmpty());
-    if (mayHaveWritten) {
-      job.noteEnd(to);
-    }
-    CommandWork work =
-        new CommandWork(
-            job.scriptRun().orElse(0L), mayHaveWritten ? Math.min(from, to - 1) : to, to, writes);
+    job.noteEnd(to);
+    CommandWork work = new CommandWork(job.scriptRun().orElse(0L), from, to, writes);
     return new Origin(Place.NONE, files, Optional.empty(), false, Optional.of(work));
   }
 }

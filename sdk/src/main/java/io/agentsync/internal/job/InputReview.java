@@ -104,7 +104,7 @@ final class InputReview implements ResultReview {
     for (Use use : uses) {
       long end = job.endOf(use.result().workers());
       if (watched.hasChanged(file, use.then().left())
-          && (output ? job.wasReplacedUpstream(file, end) : !isProgress(file, end, job))) {
+          && (output ? wasReplacedUpstream(use, end, job) : !isProgress(file, end, job))) {
         outdated.put(use.result().input(), file);
       }
       noteMemo(use.result(), use.file());
@@ -123,15 +123,33 @@ final class InputReview implements ResultReview {
   }
 
   /** Returns whether this stage or a later one has made a file what it is, after a time. */
-  private static boolean isProgress(Path file, long after, JobWork job) {
+  private boolean isProgress(Path file, long after, JobWork job) {
     Author writer = job.writerOf(file).filter(it -> it.at() >= after).orElse(null);
     if (writer != null) {
-      return writer.order() != Order.EARLIER;
+      return !isUpstream(writer);
     }
     // A later stage need not have the file in its input.
     return job.runningAtChangeOf(file)
-        .filter(it -> it.order() == Order.LATER && it.at() >= after)
+        .filter(it -> it.order() != Order.SAME && !isUpstream(it) && it.at() >= after)
         .isPresent();
+  }
+
+  /** Returns whether an earlier stage has written over this stage's output after a time. */
+  private boolean wasReplacedUpstream(Use use, long after, JobWork job) {
+    Path file = use.file().path();
+    Optional<Author> writer = job.writerOf(file);
+    if (writer.isEmpty() && use.then().effect() != Effect.CREATED) {
+      // The stage that makes a file for this one to change need not have it in its input.
+      writer = job.runningAtChangeOf(file);
+    }
+    return writer.filter(it -> isUpstream(it) && it.at() >= after).isPresent()
+        && !job.wasAppendedTo(file);
+  }
+
+  /** In a loop, the next round of an earlier stage comes after this call. */
+  private boolean isUpstream(Author author) {
+    return author.order() == Order.EARLIER
+        && !files.job.hasYetToReach(author.stage(), author.worker());
   }
 
   /** A result without a version of a file was made from the present one, if that is older. */

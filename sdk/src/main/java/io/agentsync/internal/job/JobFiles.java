@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -23,7 +24,10 @@ final class JobFiles {
   /** When this run has first called each stage. The store does not record a replay. */
   private final Map<String, Instant> reached = new ConcurrentHashMap<>();
 
-  /** When the last worker ended that may have written the file of an earlier stage. */
+  /** The workers of those calls, once the job has files. */
+  private final Map<String, Set<String>> workers = new ConcurrentHashMap<>();
+
+  /** When the last worker ended that may have written the file of another stage. */
   private final AtomicLong lastEnd = new AtomicLong();
 
   private volatile boolean anyPaths;
@@ -37,13 +41,14 @@ final class JobFiles {
 
   void beginRun() {
     reached.clear();
+    workers.clear();
     entered = Instant.now();
   }
 
   /** Notes a call of a stage, and returns its files. */
   InputFiles ofStage(String id, List<Map<String, Path>> paths) {
     reached.putIfAbsent(id, context.time().now().wall());
-    InputFiles files = new InputFiles(this, id, paths, anyPaths);
+    InputFiles files = new InputFiles(this, id, paths, mayHaveFiles());
     if (files.any()) {
       anyPaths = true;
       if (context.program().isEmpty()) {
@@ -51,6 +56,24 @@ final class JobFiles {
       }
     }
     return files;
+  }
+
+  /** A script's earlier stages have run in other processes. */
+  private boolean mayHaveFiles() {
+    return anyPaths || scriptRun().isPresent();
+  }
+
+  /** Notes the workers of a call, whether they run or are replayed. */
+  void noteWorkers(String stage, Set<String> names) {
+    if (mayHaveFiles()) {
+      workers.computeIfAbsent(stage, any -> ConcurrentHashMap.newKeySet()).addAll(names);
+    }
+  }
+
+  /** Returns whether this run has called a stage, but not yet with the input of a worker. */
+  boolean hasYetToReach(String stage, String worker) {
+    Set<String> passed = workers.get(stage);
+    return passed != null && !passed.contains(worker);
   }
 
   /** Returns the run of {@code sync-diag resume} that this process belongs to. */

@@ -31,8 +31,8 @@ public final class JobWork {
     LATER
   }
 
-  /** The stage that has made a change, and the work with which it has done so. */
-  public record Author(Order order, CommandWork work) {
+  /** The worker that has made a change, and the work with which it has done so. */
+  public record Author(Order order, String stage, String worker, CommandWork work) {
 
     public long at() {
       return work.to();
@@ -45,11 +45,13 @@ public final class JobWork {
   /** The work of one stage, by path. */
   private final class Writes {
     final Order order;
+    final String stage;
     final List<By> works;
     private final Map<String, List<Written>> byPath = new HashMap<>();
 
-    Writes(Order order, List<By> works) {
+    Writes(Order order, String stage, List<By> works) {
       this.order = order;
+      this.stage = stage;
       this.works = works;
       for (By each : works) {
         for (Write write : each.work().writes()) {
@@ -75,8 +77,12 @@ public final class JobWork {
       return byPath.getOrDefault(id, List.of()).stream();
     }
 
-    Author author(CommandWork work) {
-      return new Author(order, work);
+    Author author(Written write) {
+      return new Author(order, stage, write.worker(), write.work());
+    }
+
+    Author author(By by) {
+      return new Author(order, stage, by.worker(), by.work());
     }
   }
 
@@ -117,7 +123,7 @@ public final class JobWork {
    */
   public Stream<Written> ownWrites(Path file, List<String> workers) {
     if (own == null) {
-      own = new Writes(Order.SAME, works);
+      own = new Writes(Order.SAME, stage, works);
     }
     Writes writes = own;
     if (writes.byPath.isEmpty()) {
@@ -161,7 +167,7 @@ public final class JobWork {
                         Stream.concat(
                                 it.to(file).filter(w -> files.holds(file, w.write().left())),
                                 savesOf(it, file))
-                            .map(w -> it.author(w.work())))));
+                            .map(it::author))));
   }
 
   private Stream<Written> savesOf(Writes writes, Path file) {
@@ -170,15 +176,14 @@ public final class JobWork {
         .filter(it -> wasModifiedDuring(it.work(), file));
   }
 
-  /** Returns whether a file holds what an earlier stage has written over it after a time. */
-  public boolean wasReplacedUpstream(Path file, long after) {
+  /** Returns whether the last recorded write that has left a file as it is only added to it. */
+  public boolean wasAppendedTo(Path file) {
     return stages()
-        .filter(it -> it.order == Order.EARLIER)
         .flatMap(it -> it.to(file))
-        .anyMatch(it ->
-            it.work().to() >= after
-                && it.write().effect() != Effect.APPENDED
-                && files.holds(file, it.write().left()));
+        .filter(it -> files.holds(file, it.write().left()))
+        .max(Comparator.comparingLong(it -> it.work().to()))
+        .filter(it -> it.write().effect() == Effect.APPENDED)
+        .isPresent();
   }
 
   /** Returns the stages that have saved results in a directory, once for each time. */
@@ -189,7 +194,7 @@ public final class JobWork {
   }
 
   private List<Author> writersOf(String id) {
-    return stages().flatMap(it -> it.with(id).map(w -> it.author(w.work()))).toList();
+    return stages().flatMap(it -> it.with(id).map(it::author)).toList();
   }
 
   /** Returns the stage whose command was running when a file was last modified. */
@@ -202,15 +207,14 @@ public final class JobWork {
                     .flatMap(it ->
                         it.works.stream()
                             .filter(by -> wasModifiedDuring(by.work(), file))
-                            .map(by -> it.author(by.work())))));
+                            .map(it::author))));
   }
 
   private boolean wasModifiedDuring(CommandWork work, Path file) {
     FileTimes times = files.timesOf(file);
     // The end has been rounded down.
-    return work.from() < work.to()
-        && times.wasModifiedBetween(
-            Instant.ofEpochMilli(work.from()), Instant.ofEpochMilli(work.to() + 1));
+    return times.wasModifiedBetween(
+        Instant.ofEpochMilli(work.from()), Instant.ofEpochMilli(work.to() + 1));
   }
 
   /** Returns whether a command of the job has failed after a time on the store's clock. */
@@ -234,7 +238,10 @@ public final class JobWork {
     if (all == null) {
       Optional<StageHistory> mine =
           histories().stream().filter(it -> it.id().equals(stage)).findAny();
-      all = histories().stream().map(it -> new Writes(orderOf(it, mine), it.works())).toList();
+      all =
+          histories().stream()
+              .map(it -> new Writes(orderOf(it, mine), it.id(), it.works()))
+              .toList();
     }
     return all.stream();
   }
