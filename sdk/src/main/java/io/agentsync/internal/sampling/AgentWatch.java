@@ -33,6 +33,9 @@ final class AgentWatch {
   /** Progress that follows a report this closely is not worth a write of its own. */
   private static final long LAG_NANOS = Duration.ofSeconds(2).toNanos();
 
+  /** Virtual threads that have come, gone and come again count for the rest of a wait. */
+  private static final int MOST_VIRTUAL_CHANGES = 3;
+
   /** A sample of a stalled thread, and how often the agent's state had changed by then. */
   private record Stall(ActivitySample sample, long changes) {}
 
@@ -83,6 +86,13 @@ final class AgentWatch {
 
   /** Null unless the executing thread is being watched, and is not known to be working. */
   private @Nullable BackgroundWatch background;
+
+  /**
+   * Whether virtual threads of the agent may be alive, and how often that has changed in a wait.
+   */
+  private boolean virtualAlive;
+
+  private int virtualChanges;
 
   /** What was last stored about the executing thread, and how often the agent had changed then. */
   private ExecutingThread storedPlace = ExecutingThread.UNKNOWN;
@@ -167,8 +177,14 @@ final class AgentWatch {
     if (executing == null || executing.waitNumber != waits.number()) {
       executing = new ExecutingThreadWatch(waits.number());
       background = null;
+      virtualAlive = false;
+      virtualChanges = 0;
     }
     executing.check(waits);
+    if (virtualChanges < MOST_VIRTUAL_CHANGES && started.virtual.mayBeAlive() != virtualAlive) {
+      virtualAlive = !virtualAlive;
+      virtualChanges++;
+    }
     if (executing.place() == ExecutingThread.IN_WAIT && !calls.waiting()) {
       progress.blockedFor(Math.min(since(previousRound), since(calls.at())));
     }
@@ -178,11 +194,11 @@ final class AgentWatch {
   boolean dependsOnBackground() {
     return executing != null
         && executing.place() != ExecutingThread.ELSEWHERE
-        && !started.isEmpty();
+        && (virtualAlive || !started.isEmpty());
   }
 
   boolean dependsOnVirtualThreads() {
-    return dependsOnBackground() && started.virtual.mayBeAlive();
+    return virtualAlive && dependsOnBackground();
   }
 
   /**
@@ -200,7 +216,7 @@ final class AgentWatch {
       background = new BackgroundWatch();
     }
     VirtualWork virtual = VirtualWork.NONE;
-    if (started.virtual.mayBeAlive() && working.isEmpty()) {
+    if (virtualAlive && working.isEmpty()) {
       virtual = VirtualWork.UNSEEN;
     } else if (working.isPresent() && started.virtual.includeAny(working.get())) {
       virtual = VirtualWork.WORKING;

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 final class FullDumps {
 
   /** The JVM does not count its virtual threads, but their IDs say how many there have been. */
-  static final int LAST_ID = 5_000;
+  static final int LAST_ID = 3_000;
 
   /** Less than the time between two readings of a stalled thread. */
   private static final Duration FIRST_STANDSTILL = Duration.ofSeconds(4);
@@ -36,7 +36,7 @@ final class FullDumps {
   private final Supplier<Map<Long, Long>> carriers;
   private final LongSupplier nanos;
   private final LongSupplier ids;
-  private Map<Long, Long> cpuNanos = Map.of();
+  private Map<Long, Long> work = Map.of();
   private long checkedAt;
   private long stillSince;
   private long required = FIRST_STANDSTILL.toNanos();
@@ -46,7 +46,7 @@ final class FullDumps {
   /**
    * Begins without a dump.
    *
-   * @param carriers returns the CPU time of each carrier, by its ID
+   * @param carriers returns a number for each carrier's ID, which grows whenever that carrier runs
    * @param ids draws the next ID of a thread
    */
   FullDumps(
@@ -84,11 +84,11 @@ final class FullDumps {
     Map<Long, Long> latest = carriers.get();
     if (now - checkedAt > LONGEST_GAP_NANOS
         || latest.containsValue(ThreadProbe.UNKNOWN)
-        || !cpuNanos.entrySet().containsAll(latest.entrySet())) {
+        || !work.entrySet().containsAll(latest.entrySet())) {
       stillSince = now;
       dump = null;
     }
-    cpuNanos = latest;
+    work = latest;
     checkedAt = now;
   }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -85,7 +86,10 @@ final class LockChains {
     private final Map<Long, Thread> known = new HashMap<>();
     private final Map<Long, Optional<Link>> links = new HashMap<>();
     private final Map<Long, Boolean> confirmed = new HashMap<>();
+    private final Map<Long, Optional<List<String>>> monitors = new HashMap<>();
     private final StandIn standIn;
+    private int requests;
+    private @Nullable FullDump full;
     private @Nullable Map<Long, Thread> platformThreads;
 
     Reading(Set<Thread> dumped, StandIn standIn) {
@@ -153,7 +157,7 @@ final class LockChains {
       ThreadInfo info = threads.getThreadInfo(id);
       if (info == null) {
         // It is a virtual thread that runs no agent.
-        return fromDump(fullDumps.current(any -> true), id, true);
+        return fromDump(dump(any -> true), id, true);
       } else if (wantsOwnedLock(info)) {
         return Link.of(info, info.getThreadState());
       }
@@ -173,8 +177,17 @@ final class LockChains {
 
     private @Nullable Link ofBlocked(Thread thread) {
       long id = thread.threadId();
-      FullDump dump = fullDumps.current(it -> fromDump(it, id, thread.isVirtual()) != null);
-      return fromDump(dump, id, thread.isVirtual());
+      return fromDump(
+          dump(it -> fromDump(it, id, thread.isVirtual()) != null), id, thread.isVirtual());
+    }
+
+    /** Asks once, and once more if that dump does not suffice, because asking lists the threads. */
+    private @Nullable FullDump dump(Predicate<FullDump> suffices) {
+      if (requests == 0 || (requests == 1 && full != null && !suffices.test(full))) {
+        requests++;
+        full = fullDumps.current(suffices);
+      }
+      return full;
     }
 
     /** A dump is still true of the virtual threads, but platform threads may have moved on. */
@@ -183,12 +196,9 @@ final class LockChains {
       if (wanted == null) {
         return null;
       }
-      long[] owner = {wanted.owner().id()};
-      ThreadInfo platform =
-          threads.getThreadInfo(owner[0]) == null
-              ? null
-              : threads.getThreadInfo(owner, true, false)[0];
-      return platform == null || (virtual && holdsMonitor(platform, wanted.monitor()))
+      Optional<List<String>> ofPlatformOwner =
+          monitors.computeIfAbsent(wanted.owner().id(), LockChains.this::monitorsOf);
+      return ofPlatformOwner.map(held -> virtual && held.contains(wanted.monitor())).orElse(true)
           ? new Link(wanted.owner(), Wait.BLOCKED)
           : null;
     }
@@ -203,8 +213,14 @@ final class LockChains {
     }
   }
 
-  private static boolean holdsMonitor(ThreadInfo thread, String monitor) {
-    return Arrays.stream(thread.getLockedMonitors()).anyMatch(it -> it.toString().equals(monitor));
+  /** Returns the monitors that a thread holds, if it is a platform thread. That pauses the JVM. */
+  private Optional<List<String>> monitorsOf(long id) {
+    ThreadInfo info =
+        threads.getThreadInfo(id) == null
+            ? null
+            : threads.getThreadInfo(new long[] {id}, true, false)[0];
+    return Optional.ofNullable(info)
+        .map(it -> Arrays.stream(it.getLockedMonitors()).map(Object::toString).toList());
   }
 
   /** A thread in {@code Object.wait} also names a monitor and its owner, but does not want it. */

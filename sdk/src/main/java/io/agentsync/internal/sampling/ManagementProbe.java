@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.stream.Collectors;
 
 /**
@@ -23,7 +24,7 @@ final class ManagementProbe implements ThreadProbe {
   private final List<GarbageCollectorMXBean> collectors =
       ManagementFactory.getGarbageCollectorMXBeans();
   private final FullDumps fullDumps =
-      new FullDumps(FullDump::take, this::carrierCpuNanos, System::nanoTime, ThreadRef::drawId);
+      new FullDumps(FullDump::take, this::workOfCarriers, System::nanoTime, ThreadRef::drawId);
   private final LockChains locks = new LockChains(threads, this, fullDumps);
 
   private ManagementProbe() {}
@@ -85,9 +86,17 @@ final class ManagementProbe implements ThreadProbe {
         : Optional.ofNullable(fullDumps.current(any -> true)).map(FullDump::working);
   }
 
-  private Map<Long, Long> carrierCpuNanos() {
+  private Map<Long, Long> workOfCarriers() {
     return applicationThreads().stream()
         .filter(ThreadProbe::isCarrier)
-        .collect(Collectors.toMap(Thread::threadId, this::cpuNanos));
+        .collect(Collectors.toMap(Thread::threadId, this::workOf));
+  }
+
+  /** Windows counts CPU time in steps of 16 milliseconds, so the pool's tasks count too. */
+  private long workOf(Thread carrier) {
+    long cpu = cpuNanos(carrier);
+    return cpu != UNKNOWN && carrier instanceof ForkJoinWorkerThread worker
+        ? cpu + worker.getPool().getStealCount()
+        : UNKNOWN;
   }
 }

@@ -76,11 +76,9 @@ final class StartedThreads {
     }
   }
 
+  /** Leaves out the virtual threads. */
   synchronized boolean isEmpty() {
-    return markers.isEmpty()
-        && !virtual.mayBeAlive()
-        && inStages.isEmpty()
-        && ForkJoinPool.commonPool().isQuiescent();
+    return markers.isEmpty() && inStages.isEmpty() && ForkJoinPool.commonPool().isQuiescent();
   }
 
   /** Returns the platform threads that are alive, given those of the whole application. */

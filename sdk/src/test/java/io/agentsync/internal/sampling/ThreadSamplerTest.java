@@ -876,6 +876,21 @@ class ThreadSamplerTest {
   }
 
   @Test
+  void virtualThreadsThatKeepReturningStopBeingWritten() {
+    beginFutureWait();
+
+    for (int i = 0; i < 4; i++) {
+      reachable.add(Thread.ofVirtual().unstarted(() -> {}));
+      run(2);
+      reachable.clear();
+      System.gc();
+      run(2);
+    }
+
+    assertThat(places()).containsExactly(ExecutingThread.UNSEEN, IN_WAIT, ExecutingThread.UNSEEN);
+  }
+
+  @Test
   void theWorkOfOtherVirtualThreadsDoesNotCount() {
     beginFutureWaitBesideAVirtualThread();
     probe.working = Optional.of(Set.of(parked.threadId()));
