@@ -119,19 +119,21 @@ public interface LargeResultContract extends StoreOfTest {
   /** A deleted result is reported, and only its worker is repeated. */
   @Test
   default void g17_aDeletedResultIsRepeated() throws Exception {
-    checkDamage(parts -> List.of());
+    checkDamage(/* resumes= */ false, parts -> List.of());
   }
 
   /** A truncated result is reported, and only its worker is repeated. */
   @Test
   default void g17_aTruncatedResultIsRepeated() throws Exception {
-    checkDamage(parts -> parts.subList(0, parts.size() - 1));
+    checkDamage(/* resumes= */ true, parts -> parts.subList(0, parts.size() - 1));
   }
 
   /** A changed result is reported, and only its worker is repeated. */
   @Test
   default void g17_aChangedResultIsRepeated() throws Exception {
-    checkDamage(parts -> parts.stream().map(it -> it.replace("book", "look")).toList());
+    checkDamage(
+        /* resumes= */ true,
+        parts -> parts.stream().map(it -> it.replace("book", "look")).toList());
   }
 
   /** A job in the history is resumed with its large results. */
@@ -237,7 +239,7 @@ public interface LargeResultContract extends StoreOfTest {
     }
   }
 
-  private void checkDamage(UnaryOperator<List<String>> damage) throws Exception {
+  private void checkDamage(boolean resumes, UnaryOperator<List<String>> damage) throws Exception {
     assumeLargeResults(true);
     resume("nightly", 2, LargeResultContract::book);
     try (JournalStore store = Engines.open(location(), Durability.PROCESS)) {
@@ -251,14 +253,20 @@ public interface LargeResultContract extends StoreOfTest {
     }
     try (AgentSynchronizer sync = synchronizer();
         SyncJob job = sync.job("nightly")) {
-      Gathered<String> found = fanOut(job, 2, input -> "other").awaitOutcome();
-      assertThat(found.failure(1).orElseThrow().kind()).isEqualTo(WorkerFailure.Kind.UNREADABLE);
+      Gathered<String> found = job.synchronizer().gathers().result("g", String.class).orElseThrow();
+      assertThat(found.failures().values())
+          .extracting(WorkerFailure::kind)
+          .containsExactly(WorkerFailure.Kind.UNREADABLE);
       Check check = resultsCheck(sync);
       assertThat(check.grade()).isEqualTo(Check.Grade.PROBLEM);
-      assertThat(check.found()).contains(found.workers().get(1));
+      assertThat(check.found()).contains(found.failures().keySet());
       assertThat(check.remedy().orElseThrow()).contains("resume");
 
-      assertThat(resume("nightly", 2, input -> "again").equals(List.of(book(0), "again"))).isTrue();
+      List<String> repaired =
+          resumes
+              ? resume("nightly", 2, input -> "again")
+              : fanOut(job, 2, input -> "again").await().list();
+      assertThat(repaired.equals(List.of(book(0), "again"))).isTrue();
       assertThat(resultsCheck(sync).grade()).isEqualTo(Check.Grade.OK);
     }
   }
