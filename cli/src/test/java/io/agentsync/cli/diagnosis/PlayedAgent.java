@@ -14,6 +14,7 @@ import io.agentsync.cli.diagnosis.RandomProgram.Step;
 import io.agentsync.cli.diagnosis.RandomProgram.Style;
 import io.agentsync.cli.testing.SwitchedEngine;
 import io.agentsync.cli.testing.Tool;
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Durability;
 import io.agentsync.model.ErrorDetail;
@@ -42,7 +43,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -693,7 +693,8 @@ final class PlayedAgent {
     Thread thread = lane.thread;
     while (thread != null && thread.isAlive()) {
       thread.interrupt();
-      LockSupport.parkNanos(100_000);
+      // An interrupted virtual thread would not park, and so would keep its carrier.
+      Threads.pause(100_000);
     }
   }
 }

@@ -19,7 +19,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -288,7 +287,7 @@ public class CallFuture<T> extends AwaitedFuture<T> {
       if (Threads.uninterruptibly(Math.min(left, maxNanos), completing::await)) {
         // The other thread has only one step left.
         while (!super.isDone()) {
-          LockSupport.parkNanos(1_000);
+          Threads.pause(10_000);
         }
       }
     }

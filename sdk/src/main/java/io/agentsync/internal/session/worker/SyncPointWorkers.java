@@ -5,6 +5,7 @@ import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.session.watch.Monitors;
 import io.agentsync.internal.session.watch.SessionJobs;
 import io.agentsync.internal.session.worker.SyncPointWorker.Release;
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.internal.view.RecentlyUsed;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.Moment;
@@ -103,8 +104,8 @@ public final class SyncPointWorkers {
         noteUse(point);
         return worker;
       } else {
-        // It is being forgotten at this moment.
-        Thread.onSpinWait();
+        // It is being forgotten, maybe by a virtual thread that needs this thread's carrier.
+        Threads.pause(10_000);
       }
     }
   }
