@@ -196,6 +196,7 @@ class PrivateAlarmsTest {
                           String.class,
                           Duration.ofMinutes(1),
                           (me, it) -> fails.getAndSet(false) ? refuse(it) : "");
+                  break;
                 } catch (GatherFailedException handled) {
                   // The next call retries the step.
                 }
