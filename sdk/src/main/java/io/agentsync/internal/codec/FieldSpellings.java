@@ -88,7 +88,7 @@ final class FieldSpellings extends DelegatingDeserializer {
     return reader instanceof FieldSpellings it ? it.getDelegatee() : reader;
   }
 
-  /** Returns the names that a reader accepts in addition to those of the mapper's own. */
+  /** Returns the Java names that a reader accepts besides the names that the mapper writes. */
   static Set<String> javaNamesOf(ValueDeserializer<?> reader) {
     return reader instanceof FieldSpellings it ? it.byJavaName.keySet() : Set.of();
   }

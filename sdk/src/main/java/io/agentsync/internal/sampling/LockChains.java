@@ -123,7 +123,7 @@ final class LockChains {
       return new ThreadDump(dump.name(), dump.state(), dump.stack(), owners, deadlocked);
     }
 
-    /** Returns whether a thread's link stays, while those of its chain are read again and again. */
+    /** Returns whether a thread's link stays the same while its chain is read repeatedly. */
     private boolean holds(long id, Map<Long, Link> chain) {
       if (!confirmed.containsKey(id)) {
         Map<Long, Link> open = new LinkedHashMap<>(chain);

@@ -32,7 +32,7 @@ final class StartedThreads {
   /** A thread may not have been started yet while its marker is among this many latest IDs. */
   private static final int RECENT_IDS = 2_000;
 
-  /** Reaches from our code to the constructor that has called that of {@code Thread}. */
+  /** Deep enough to reach the constructor of the new thread's own class. */
   private static final int CONSTRUCTOR_FRAMES = 9;
 
   /**
@@ -81,7 +81,7 @@ final class StartedThreads {
     return markers.isEmpty() && inStages.isEmpty() && ForkJoinPool.commonPool().isQuiescent();
   }
 
-  /** Returns the platform threads that are alive, given those of the whole application. */
+  /** Picks the agent's platform threads out of the application's live threads. */
   synchronized List<Thread> among(List<Thread> ofApplication) {
     return Stream.concat(
             ofApplication.stream()

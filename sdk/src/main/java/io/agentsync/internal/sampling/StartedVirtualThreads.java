@@ -44,7 +44,7 @@ final class StartedVirtualThreads<T> {
     return !ofThreads.isEmpty();
   }
 
-  /** Returns whether one of the threads is among those of a full dump. */
+  /** Returns whether the agent has started any of the threads with these IDs. */
   synchronized boolean includeAny(Set<Long> dumped) {
     return dumped.stream().anyMatch(ids::contains);
   }
