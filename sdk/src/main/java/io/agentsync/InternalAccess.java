@@ -23,6 +23,16 @@ public final class InternalAccess {
     return synchronizer.admin();
   }
 
+  /** Makes a synchronizer the tool's, which arrives for scripts and keeps no large results. */
+  public static void actAsTool(AgentSynchronizer synchronizer) {
+    synchronizer.context.handle().actAsTool();
+  }
+
+  /** Gives a synchronizer's running workers the grace period, as at the JVM's exit (JOB-11). */
+  public static void drainWorkers(AgentSynchronizer synchronizer) {
+    synchronizer.context.handle().drain();
+  }
+
   /** Returns a view of a synchronizer in a run, in a job or in neither. */
   public static AgentSynchronizer in(AgentSynchronizer synchronizer, Scope scope) {
     return synchronizer.in(scope);

@@ -18,7 +18,9 @@ import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.agentsync.cli.text.JsonText;
+import io.agentsync.internal.agent.StartedCommands;
 import io.agentsync.internal.rerun.StageRerun;
+import io.agentsync.internal.synchronizer.StoredGathers;
 import io.agentsync.journal.Location;
 import java.io.Reader;
 import java.io.StringWriter;
@@ -212,6 +214,8 @@ class ArchitectureTest {
                               "io.agentsync.internal.machine",
                               "io.agentsync.internal.origin")
                           .or(type(StageRerun.class))
+                          .or(type(StartedCommands.class))
+                          .or(type(StoredGathers.class))
                           .or(type(Location.class)))));
 
   /** A {@code sync} whose command was killed has to end as if it had been killed too. */

@@ -80,7 +80,7 @@ import java.util.function.Supplier;
  *
  * <p>This is the facade over {@code internal.inspect} that both {@code AgentSynchronizer} and
  * {@code sync-diag} use. It validates arguments and adds the store's location to suggested
- * commands. It never participates in a sync point, which is left to {@link LocalAgents}. Inspection
+ * commands. It never participates in a sync point, which is left to {@link ScriptWaits}. Inspection
  * writes nothing, so a read-only client can use it.
  *
  * <p>An instance covers the run or job of its synchronizer, or the whole store if neither is set.
@@ -189,9 +189,22 @@ public final class StoreAdmin {
     return new JobReports(combined, pass::index, time, audience);
   }
 
-  /** Returns the means to run agents in this process. */
   public LocalAgents localAgents() {
-    return new LocalAgents(context, agents, commands);
+    return new LocalAgents(context, agents);
+  }
+
+  public ScriptWaits scriptWaits() {
+    return new ScriptWaits(context, agents);
+  }
+
+  @SuppressWarnings("exports")
+  public StartedCommands commands() {
+    return commands;
+  }
+
+  @SuppressWarnings("exports")
+  public StoredGathers gathers() {
+    return context.gathers();
   }
 
   /** Returns the surveys, diagnoses and repairs in their typed form. */

@@ -134,7 +134,7 @@ class CrashLoopTest extends BlameTestBase {
     arrive(0, "lead", "worker");
     for (int i = 0; i < 2; i++) {
       kill(1);
-      InternalAccess.admin(sync).localAgents().recordStop("worker", code, ErrorDetail.NONE);
+      InternalAccess.admin(sync).commands().recordStop("worker", code, ErrorDetail.NONE);
     }
     startWorker();
 

@@ -133,7 +133,7 @@ class StoredCausesTest {
     List<Cause> told = new CopyOnWriteArrayList<>();
     CompletableFuture<SyncResult> result = waitForB();
     InternalAccess.admin(sync)
-        .localAgents()
+        .scriptWaits()
         .tellingCauses(
             "p",
             found -> told.add(found.toCause()),
@@ -164,7 +164,7 @@ class StoredCausesTest {
 
     var _ = sync.joinOrCreateSyncPoint("old", "c", Set.of("a"), Duration.ofDays(30));
     InternalAccess.admin(sync)
-        .localAgents()
+        .scriptWaits()
         .tellingCauses(
             "p",
             found -> told.add(found.kind()),
@@ -228,7 +228,7 @@ class StoredCausesTest {
   private List<Cause> listenFor(int count) {
     List<Cause> told = new CopyOnWriteArrayList<>();
     return InternalAccess.admin(sync)
-        .localAgents()
+        .scriptWaits()
         .tellingCauses(
             "p",
             found -> told.add(found.toCause()),

@@ -79,7 +79,7 @@ class DrainTest {
   }
 
   private void drainWhileTheCallIsRunning() throws Exception {
-    Future<?> drain = callers.submit(InternalAccess.admin(sync).localAgents()::drainWorkers);
+    Future<?> drain = callers.submit(() -> InternalAccess.drainWorkers(sync));
     while (!Contexts.of(sync).handle().workers().isDraining()) {
       Thread.sleep(1);
     }
@@ -136,7 +136,7 @@ class DrainTest {
   void job11_afterADrain_noWorkStarts() throws Exception {
     SyncJob job = sync.job("j");
     job.resume(lead -> "opens the session");
-    InternalAccess.admin(sync).localAgents().drainWorkers();
+    InternalAccess.drainWorkers(sync);
 
     assertThatThrownBy(() -> job.resume(lead -> ran.add("block")))
         .hasMessageContaining("shutting down");
@@ -152,7 +152,7 @@ class DrainTest {
     sync = withGrace(Duration.ofMillis(1));
     Future<?> caller = inBackground(this::fanOut);
 
-    InternalAccess.admin(sync).localAgents().drainWorkers();
+    InternalAccess.drainWorkers(sync);
 
     assertThatThrownBy(caller::get).hasMessageContaining("shutting down");
     assertThat(status("g").failures()).isEmpty();

@@ -161,10 +161,7 @@ class JobAdviceTest extends SyncJobTestBase {
     reopenFindingsAfterTheSummary();
     List<String> notes = new ArrayList<>();
 
-    InternalAccess.admin(job.synchronizer())
-        .localAgents()
-        .courier("findings", "a", notes::add)
-        .start();
+    InternalAccess.admin(job.synchronizer()).gathers().courier("findings", "a", notes::add).start();
 
     assertThat(notes).isEmpty();
   }

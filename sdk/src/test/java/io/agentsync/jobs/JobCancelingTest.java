@@ -276,7 +276,7 @@ class JobCancelingTest {
     StoreAdmin admin = InternalAccess.admin(jobs.in("j", calls::add));
     List<Courier> couriers =
         IntStream.range(0, 50)
-            .mapToObj(i -> admin.localAgents().courier("g", "w" + i, note -> {}))
+            .mapToObj(i -> admin.gathers().courier("g", "w" + i, note -> {}))
             .toList();
 
     assertThat(Courier.startAll(couriers))

@@ -495,7 +495,7 @@ class GatherCausesTest {
     BlockingQueue<Cause> told = new LinkedBlockingQueue<>();
     inThread(() ->
         InternalAccess.admin(sync)
-            .localAgents()
+            .scriptWaits()
             .tellingCauses(
                 "g",
                 found -> told.add(found.toCause()),

@@ -45,7 +45,7 @@ final class WorkerDrain implements SmartLifecycle, ApplicationListener<ContextCl
   public void stop() {
     running = false;
     if (closing) {
-      InternalAccess.admin(synchronizer).localAgents().drainWorkers();
+      InternalAccess.drainWorkers(synchronizer);
     }
   }
 

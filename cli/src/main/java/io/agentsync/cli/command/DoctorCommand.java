@@ -81,7 +81,7 @@ final class DoctorCommand extends Subcommand<ExitCode> {
   private static Check sampling(StoreAdmin admin) {
     return Check.ok(
         "sampling",
-        admin.localAgents().sampling()
+        admin.commands().sampling()
             ? "on; for commands under exec: %s; for Java agents: thread state and stack, plus deadlocks and garbage collection if the JVM has java.management"
                 .formatted(ProcessProbe.ofPlatform().provides())
             : "turned off by AGENT_SYNC_SAMPLING, so agents started from this environment do not record what they are blocked on");

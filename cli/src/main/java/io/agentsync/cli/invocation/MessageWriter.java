@@ -90,7 +90,7 @@ public final class MessageWriter {
                     summary.get(1)));
           }
         };
-    return call.admin().localAgents().tellingCauses(syncId, print, givenUp, waiting);
+    return call.admin().scriptWaits().tellingCauses(syncId, print, givenUp, waiting);
   }
 
   /** Returns whether to print progress. */

@@ -278,9 +278,8 @@ public final class StoreAccess {
     scope.run().ifPresent(scope.isJob() ? builder::job : builder::run);
     AgentSynchronizer synchronizer = builder.build();
     StoreAdmin admin = InternalAccess.admin(synchronizer);
-    admin.localAgents().readResultsOnDemand();
+    InternalAccess.actAsTool(synchronizer);
     admin.reportInParallel();
-    admin.localAgents().actAsTool();
     // In a pipe, the next program may be using the terminal, as less does.
     if (console.errIsTerminal() && console.outIsTerminal() && !options.quiet) {
       call.answers().columns().ifPresent(console.progress()::fitInto);
@@ -293,10 +292,10 @@ public final class StoreAccess {
   public int largestResult() {
     AgentSynchronizer known = opened;
     if (known != null) {
-      return InternalAccess.admin(known).localAgents().largestResult();
+      return InternalAccess.admin(known).gathers().largestResult();
     }
     try (AgentSynchronizer synchronizer = openIn(call.scope())) {
-      return InternalAccess.admin(synchronizer).localAgents().largestResult();
+      return InternalAccess.admin(synchronizer).gathers().largestResult();
     }
   }
 

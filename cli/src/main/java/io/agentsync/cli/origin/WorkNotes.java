@@ -44,7 +44,7 @@ public final class WorkNotes {
    */
   public static boolean record(StoreAdmin admin, String stage, String agent, CommandWork work) {
     try {
-      Courier courier = admin.localAgents().courier(stage, agent, any -> {});
+      Courier courier = admin.gathers().courier(stage, agent, any -> {});
       courier.stop();
       courier.recordOrigin(Origin.of(work));
       return true;

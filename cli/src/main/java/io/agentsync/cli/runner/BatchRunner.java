@@ -1,12 +1,12 @@
 package io.agentsync.cli.runner;
 
-import io.agentsync.admin.SampledCommand;
 import io.agentsync.admin.StoreAdmin;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.TypedArguments;
 import io.agentsync.internal.command.CommandFailure;
+import io.agentsync.internal.command.SampledCommand;
 import io.agentsync.internal.machine.CommandProcesses;
 import io.agentsync.internal.machine.ProcessProbe;
 import io.agentsync.model.ErrorDetail;
@@ -106,7 +106,7 @@ public final class BatchRunner implements AutoCloseable {
     this(
         call,
         admin,
-        new Limits(timeout, admin.localAgents().largestResult(), false),
+        new Limits(timeout, admin.gathers().largestResult(), false),
         new PrivateDirectory(call, TemporaryFiles.FOR_PIPES));
   }
 
@@ -211,8 +211,7 @@ public final class BatchRunner implements AutoCloseable {
     Process process = started.process();
     latest = process;
     after.accept(process);
-    SampledCommand sampled =
-        admin.localAgents().sample(command.worker(), process, signals::anySent);
+    SampledCommand sampled = admin.commands().sample(command.worker(), process, signals::anySent);
     try {
       if (!awaitExit(process)) {
         String where = sampled.whereBlocked().map(": "::concat).orElse("");

@@ -3,7 +3,7 @@ package io.agentsync.cli.runner;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.InternalAccess;
 import io.agentsync.SynchronizedAgentRegistry;
-import io.agentsync.admin.LocalAgents;
+import io.agentsync.internal.agent.StartedCommands;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
@@ -22,7 +22,7 @@ public final class CommandRegistration {
 
   private final AgentSynchronizer synchronizer;
   private final SynchronizedAgentRegistry registry;
-  private final LocalAgents local;
+  private final StartedCommands commands;
   private final String agent;
   private final boolean isWorker;
   private final Optional<AgentInfo> first;
@@ -35,7 +35,7 @@ public final class CommandRegistration {
   public CommandRegistration(AgentSynchronizer synchronizer, String agent, boolean isWorker) {
     this.synchronizer = synchronizer;
     this.registry = synchronizer.registry();
-    this.local = InternalAccess.admin(synchronizer).localAgents();
+    this.commands = InternalAccess.admin(synchronizer).commands();
     this.agent = agent;
     this.isWorker = isWorker;
     this.first = read(registry, agent);
@@ -98,12 +98,12 @@ public final class CommandRegistration {
     int code = process.exitValue();
     if (code != 0 && !hasRecordedItsEnd(info)) {
       if (canStopCleanly() && signal.explains(code, exit)) {
-        local.recordStop(agent, code, detail.apply(code));
+        commands.recordStop(agent, code, detail.apply(code));
       } else {
-        local.recordExit(agent, code, detail.apply(code));
+        commands.recordExit(agent, code, detail.apply(code));
       }
     }
-    if (!local.handOver(process) && code == 0) {
+    if (!commands.handOver(process) && code == 0) {
       registry.deregisterAgent(agent);
     }
   }
@@ -111,7 +111,7 @@ public final class CommandRegistration {
   /** The command may have reported an error itself, or have been another exec of the same agent. */
   private boolean hasRecordedItsEnd(AgentInfo info) {
     return info.status() == AgentStatus.ERROR
-        || (info.status() == AgentStatus.INACTIVE && local.hasStopped(agent));
+        || (info.status() == AgentStatus.INACTIVE && commands.hasStopped(agent));
   }
 
   /** Records that the command has ended, without its exit code. */

@@ -2,7 +2,6 @@ package io.agentsync.cli.runner;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizedAgentRegistry;
-import io.agentsync.admin.LocalAgents;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -12,6 +11,7 @@ import io.agentsync.cli.live.SignalHandlers;
 import io.agentsync.cli.origin.StageOrigins;
 import io.agentsync.cli.render.agent.DroppedDetails;
 import io.agentsync.cli.runner.CommandFile.Verdict;
+import io.agentsync.internal.agent.StartedCommands;
 import io.agentsync.internal.machine.InheritedDescriptors;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
@@ -119,8 +119,8 @@ public final class CommandRun {
     try (var _ = SignalHandlers.forwardingTo(started, this::signaled);
         syncs) {
       SynchronizedAgentRegistry registry = synchronizer.registry();
-      LocalAgents local = call.admin().localAgents();
-      local.actAsExec();
+      StartedCommands commands = call.admin().commands();
+      commands.actAsExec();
       worker =
           settings
               .gatherId()
@@ -141,7 +141,7 @@ public final class CommandRun {
               : registry.startAgent(agent, settings.role(), capabilities, builder);
       started.complete(process);
       result.onGroupSignal(this::signaled);
-      stderr.commandStarted(process, detail -> local.recordStderr(process, detail));
+      stderr.commandStarted(process, detail -> commands.recordStderr(process, detail));
       syncs.started(process, synchronizer);
       CommandRegistration registration =
           new CommandRegistration(synchronizer, agent, worker.isPresent());

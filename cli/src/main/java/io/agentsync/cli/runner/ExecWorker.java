@@ -69,10 +69,10 @@ final class ExecWorker {
     this.stderr = stderr;
     this.courier =
         call.admin()
-            .localAgents()
+            .gathers()
             .courier(id, agent, call.messages()::printError)
             .inNotes(label, call.messages()::printError);
-    this.starter = call.admin().localAgents().courier(id, agent, note -> {});
+    this.starter = call.admin().gathers().courier(id, agent, note -> {});
     starter.running(settings.command(), settings.stopWhenEnded());
   }
 
@@ -89,7 +89,7 @@ final class ExecWorker {
     try {
       result.beforeCommand(command);
       Process process =
-          call.admin().localAgents().supervise(starter, role, capabilities, command, this::started);
+          call.admin().commands().supervise(starter, role, capabilities, command, this::started);
       result.commandStarted(process);
       signals =
           Optional.of(

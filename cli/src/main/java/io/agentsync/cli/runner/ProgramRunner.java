@@ -101,7 +101,7 @@ public final class ProgramRunner implements ProgramCommand, AutoCloseable {
       Process process = builder.start();
       started.complete(process);
       stderr.commandStarted(process, detail -> false);
-      call.admin().localAgents().sample(agent, process);
+      call.admin().commands().sample(agent, process, () -> false);
       witness.onSignal(this::signaled);
       Optional<Stop> stop = job.await(process, Optional.empty());
       witness.signalSoFar().ifPresent(signal::note);

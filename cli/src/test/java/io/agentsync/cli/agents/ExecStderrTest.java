@@ -124,7 +124,7 @@ class ExecStderrTest {
       Process command = sync.registry().startAgent("w", "", new ProcessBuilder("sleep", "120"));
       try {
         InternalAccess.admin(sync)
-            .localAgents()
+            .commands()
             .recordStderr(command, ErrorDetail.ofStderr("429", Optional.of("HTTP 429")));
 
         assertThat(run("sync p --job j --agent lead --with w --timeout 1s --json").out())

@@ -32,7 +32,7 @@ class SilentExecTest {
   @BeforeEach
   void startCommand() throws IOException {
     exec = AgentSynchronizer.builder().store(store.toString()).time(time).build();
-    InternalAccess.admin(exec).localAgents().actAsExec();
+    InternalAccess.admin(exec).commands().actAsExec();
     command = exec.registry().startAgent("worker", "", new ProcessBuilder("cat"));
     registration = new CommandRegistration(exec, "worker", false);
   }

@@ -161,7 +161,7 @@ class KilledWaiterTest {
     Client process = newProcess();
     if (underExec) {
       AgentSynchronizer exec = newProcess().synchronizer();
-      InternalAccess.admin(exec).localAgents().actAsExec();
+      InternalAccess.admin(exec).commands().actAsExec();
       Process command = exec.registry().startAgent("a", "", new ProcessBuilder("cat"));
       killWhileWaiting(process);
       command.destroyForcibly().waitFor();

@@ -209,7 +209,7 @@ class NoFalseAlarmsTest {
         (writer, own) ->
             succeed(
                 InternalAccess.admin(sync)
-                    .localAgents()
+                    .scriptWaits()
                     .tellingCauses(
                         job + "p",
                         found -> alarm("waiting agent", found.toCause()),

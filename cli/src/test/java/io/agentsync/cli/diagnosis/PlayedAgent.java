@@ -386,7 +386,7 @@ final class PlayedAgent {
 
   private void underExec() throws Exception {
     SynchronizedAgentRegistry registry = process.synchronizer().registry();
-    InternalAccess.admin(process.synchronizer()).localAgents().actAsExec();
+    InternalAccess.admin(process.synchronizer()).commands().actAsExec();
     Process command = registry.startAgent(name, "", new ProcessBuilder("cat"));
     try {
       runAndCleanUp();
@@ -396,7 +396,7 @@ final class PlayedAgent {
         registry.updateAgentStatus(name, AgentStatus.ERROR, "exit code 1");
       } else if (end == End.STOPPED) {
         InternalAccess.admin(process.synchronizer())
-            .localAgents()
+            .commands()
             .recordStop(name, 143, ErrorDetail.NONE);
       } else if (end == End.RETURNED) {
         registry.deregisterAgent(name);

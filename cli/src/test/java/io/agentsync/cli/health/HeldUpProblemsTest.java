@@ -54,7 +54,7 @@ class HeldUpProblemsTest {
   @BeforeEach
   void open() {
     sync = AgentSynchronizer.builder().store(directory.resolve("store")).time(time).build();
-    InternalAccess.admin(sync).localAgents().actAsExec();
+    InternalAccess.admin(sync).commands().actAsExec();
   }
 
   @AfterEach
@@ -291,8 +291,8 @@ class HeldUpProblemsTest {
   private void exit(String agent, int code, ErrorDetail detail) {
     Process command = Objects.requireNonNull(commands.get(agent));
     command.destroyForcibly().onExit().join();
-    InternalAccess.admin(sync).localAgents().recordExit(agent, code, detail);
-    var _ = InternalAccess.admin(sync).localAgents().handOver(command);
+    InternalAccess.admin(sync).commands().recordExit(agent, code, detail);
+    var _ = InternalAccess.admin(sync).commands().handOver(command);
   }
 
   /** Returns the ID in each line about a problem. */

@@ -174,7 +174,7 @@ final class SiteAgent {
     SynchronizedAgentRegistry registry = sync.registry();
     announce = (action, time) -> registry.updateAgentStatus(name, AgentStatus.ACTIVE, action, time);
     report = action -> registry.updateAgentStatus(name, AgentStatus.ACTIVE, action);
-    InternalAccess.admin(sync).localAgents().actAsExec();
+    InternalAccess.admin(sync).commands().actAsExec();
     Process command =
         registry.startAgent(name, "", new ProcessBuilder("sh", "-c", "read c; exit $c"));
     try {

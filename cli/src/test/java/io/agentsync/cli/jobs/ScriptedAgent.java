@@ -245,7 +245,7 @@ final class ScriptedAgent {
     } else {
       WorkerFailure failure = WorkerFailure.exited(code, "exited with code " + code);
       gather.ifPresent(id -> exec.gathers().fail(id, name, failure));
-      InternalAccess.admin(exec).localAgents().recordExit(name, code, ErrorDetail.STDERR_NOT_KEPT);
+      InternalAccess.admin(exec).commands().recordExit(name, code, ErrorDetail.STDERR_NOT_KEPT);
     }
   }
 

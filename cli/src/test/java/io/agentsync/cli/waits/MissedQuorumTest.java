@@ -38,7 +38,7 @@ class MissedQuorumTest {
   /** Closes its session, which every later call in this JVM would share. */
   private void start(String agent) throws IOException {
     try (AgentSynchronizer exec = AgentSynchronizer.open(directory.toString())) {
-      InternalAccess.admin(exec).localAgents().actAsExec();
+      InternalAccess.admin(exec).commands().actAsExec();
       commands.add(exec.registry().startAgent(agent, "", new ProcessBuilder("cat")));
     }
   }

@@ -227,7 +227,7 @@ public interface LargeResultContract extends StoreOfTest {
       List<String> notes = new CopyOnWriteArrayList<>();
 
       InternalAccess.admin(job.synchronizer())
-          .localAgents()
+          .gathers()
           .courier("g", "a", notes::add)
           .deliver(large);
 

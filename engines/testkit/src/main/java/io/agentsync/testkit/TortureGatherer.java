@@ -131,7 +131,7 @@ final class TortureGatherer {
 
   /** Gives a receipt for every second delivery, which the API would turn into an exception. */
   private static Courier courier(TortureJob job, AgentSynchronizer view, String worker) {
-    return InternalAccess.admin(view).localAgents().courier(job.id(), worker, note -> {});
+    return InternalAccess.admin(view).gathers().courier(job.id(), worker, note -> {});
   }
 
   /** Returns a result that differs from every other. */
@@ -218,6 +218,6 @@ final class TortureGatherer {
   }
 
   private static int largestResult(AgentSynchronizer sync) {
-    return InternalAccess.admin(sync).localAgents().largestResult();
+    return InternalAccess.admin(sync).gathers().largestResult();
   }
 }

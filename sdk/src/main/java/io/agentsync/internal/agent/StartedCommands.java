@@ -1,9 +1,13 @@
 package io.agentsync.internal.agent;
 
+import io.agentsync.internal.clock.StoreClock;
+import io.agentsync.internal.command.SampledCommand;
 import io.agentsync.internal.delivery.Courier;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.machine.ProcessProbe;
 import io.agentsync.internal.machine.ProcessTable;
@@ -22,9 +26,11 @@ import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentActivity;
+import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.InternalModel;
+import io.agentsync.model.Names;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.text.Scope;
 import java.io.IOException;
@@ -36,9 +42,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Starts commands as agents, samples them, and follows the processes that they leave running. */
+/**
+ * Starts commands as agents, samples them, records how they end, and follows the processes that
+ * they leave running.
+ */
 public final class StartedCommands {
 
   private static final String AGENT_VARIABLE = "AGENT_SYNC_AGENT";
@@ -86,6 +96,15 @@ public final class StartedCommands {
   /** Returns a view that starts its commands as the agents of another scope. */
   public StartedCommands in(Scope other) {
     return new StartedCommands(store, handle, time, other, commands);
+  }
+
+  /**
+   * Promises that this synchronizer stays open until it has recorded the end of each command that
+   * it starts, and that the caller sends a heartbeat for each of them every 10 seconds. Its session
+   * then stands in for those commands where they cannot be seen (R-2).
+   */
+  public void actAsExec() {
+    handle.actAsExec();
   }
 
   public Process start(String name, Profile profile, ProcessBuilder builder) throws IOException {
@@ -164,6 +183,24 @@ public final class StartedCommands {
     return marks;
   }
 
+  /**
+   * Samples the command of an agent that this process holds, until the command has ended. The
+   * agent's own thread only waits for its commands, and is no longer sampled.
+   *
+   * @param stopping whether a signal is stopping the command, after which its last sample is kept
+   */
+  public SampledCommand sample(String agent, Process command, BooleanSupplier stopping) {
+    JournalName journal = AgentJournals.of(scope, agent);
+    handle.present().ifPresent(it -> it.agents().activity().stopSampling(journal));
+    return new SampledCommand(handle, StoreClock.forReaders(time), journal, command, stopping);
+  }
+
+  /** Returns whether this process samples its agents when they stop making progress. */
+  public boolean sampling() {
+    return handle.sampling();
+  }
+
+  /** Stores the standard error of a running command, and returns whether that succeeded. */
   public boolean recordStderr(Process process, ErrorDetail detail) {
     Command command = commands.get(process);
     if (command == null || command.target().lastHeartbeat().isEmpty()) {
@@ -177,7 +214,53 @@ public final class StartedCommands {
             new Printed(command.target().since.orElseThrow(), time.now().wall(), detail));
   }
 
-  /** See {@code LocalAgents.handOver}. */
+  /** Returns whether an agent is a command whose clean stop has been recorded. */
+  public boolean hasStopped(String agent) {
+    return agents().registration(agent).filter(Registration::stopped).isPresent();
+  }
+
+  /** Records the exit code of an agent's command that has obeyed a request to stop. */
+  public void recordStop(String agent, int exitCode, ErrorDetail detail) {
+    handle
+        .session()
+        .agents()
+        .updates()
+        .commandStopped(AgentJournals.of(scope, agent), StoredReasons.exitAction(exitCode), detail);
+  }
+
+  /**
+   * Records that an agent's command has failed, as {@code sync-diag exec} does. The agent's status
+   * becomes {@code ERROR}.
+   *
+   * @return false if the agent is not registered
+   */
+  public boolean recordExit(String agent, int exitCode, ErrorDetail detail) {
+    return agents().info(Names.require("agent ID", agent)).isPresent()
+        && handle
+            .session()
+            .agents()
+            .updates()
+            .fail(AgentJournals.of(scope, agent), StoredReasons.exitAction(exitCode), detail);
+  }
+
+  private AgentReader agents() {
+    return new AgentReader(store, StoreClock.forReaders(time), scope);
+  }
+
+  /**
+   * Hands an agent over to a process that its command has left running, as a launcher does. The
+   * agent is then alive until that process ends, and counts as deregistered afterwards. Any other
+   * process may register the name in the meantime. If the command failed, the agent stays dead, and
+   * the surviving process is only named in its activity.
+   *
+   * <p>This works on Linux only. It finds the descendants that were running when the command was
+   * last sampled, and those that inherited the variables {@code AGENT_SYNC_AGENT} and {@code
+   * AGENT_SYNC_STORE} from the command. Well-known daemons, such as {@code ssh-agent}, are ignored.
+   *
+   * @param process a process from {@code startAgent} or {@link #supervise} that has exited
+   * @return whether the agent was handed over
+   * @throws AgentConflictException if another process has registered the agent since
+   */
   public boolean handOver(Process process) {
     Command command = process.isAlive() ? null : commands.remove(process);
     if (command != null && process.exitValue() != 0) {

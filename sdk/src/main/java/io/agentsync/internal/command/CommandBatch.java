@@ -12,7 +12,7 @@ import java.util.function.BiConsumer;
 
 /**
  * The tool's side of a fan-out whose workers run commands. Such a worker samples its command with
- * {@code LocalAgents.sample}, enforces its own timeout, and throws a {@link CommandFailure}.
+ * {@code StartedCommands.sample}, enforces its own timeout, and throws a {@link CommandFailure}.
  */
 public interface CommandBatch {
 

@@ -91,7 +91,6 @@ public final class StoreHandle implements OngoingWork.Owner {
   private volatile boolean closed;
   private volatile @Nullable Supplier<String> description;
   private volatile Scope scope = Scope.NONE;
-  private volatile boolean readsResultsOnDemand;
   private volatile boolean isExec;
   private volatile boolean isTool;
 
@@ -179,12 +178,10 @@ public final class StoreHandle implements OngoingWork.Owner {
     description = text;
   }
 
-  /** Makes the root and its views leave large results in the store until they are used. */
-  public void readResultsOnDemand() {
-    root.readsResultsOnDemand = true;
-  }
-
-  /** Makes the arrivals of the root and its views say that a script has made them. */
+  /**
+   * Makes the arrivals of the root and its views say that a script has made them. Their outcomes
+   * leave large results in the store until they are used, and so cannot be read after closing.
+   */
   public void actAsTool() {
     root.isTool = true;
   }
@@ -206,7 +203,7 @@ public final class StoreHandle implements OngoingWork.Owner {
   /** Returns the results of a gather in a form that its lead can read (G-17). */
   public Map<String, Object> readable(Scope ofGather, Map<String, Object> results) {
     ResultValues values = new ResultValues(store, ofGather);
-    return root.readsResultsOnDemand ? values.checked(results) : values.loaded(results);
+    return root.isTool ? values.checked(results) : values.loaded(results);
   }
 
   /** Like the other form, for the outcome of a wait. */

@@ -3,10 +3,12 @@ package io.agentsync.internal.synchronizer;
 import io.agentsync.internal.delivery.Courier;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.evidence.WorkerEvidence;
+import io.agentsync.internal.follow.ResultValues;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.session.GatherReader;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
+import io.agentsync.internal.syncpoint.ResultLimits;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.Names;
@@ -67,6 +69,13 @@ public record StoredGathers(ScopeContext context) {
     return ResumedJobs.expectsReplays(context) || context.program().isPresent()
         ? courier
         : courier.refusingOthers();
+  }
+
+  /** Returns the size of the largest result that a worker can deliver, as text or JSON. */
+  public int largestResult() {
+    return new ResultValues(context.store(), context.scope()).areOffered()
+        ? ResultLimits.ONE_RESULT
+        : ResultLimits.IN_RECORD;
   }
 
   public GatherReader reader() {

@@ -45,10 +45,7 @@ record CheckInTool(AgentSynchronizer synchronizer, StoreAdmin admin, ClientAgent
   private String start(String gatherId, String worker) {
     StringBuilder notes = new StringBuilder();
     Delivery start =
-        admin
-            .localAgents()
-            .courier(gatherId, worker, note -> notes.append(' ').append(note))
-            .start();
+        admin.gathers().courier(gatherId, worker, note -> notes.append(' ').append(note)).start();
     Optional<JobReceipt> late = new ReceiptReader(synchronizer).lateReceipt(start);
     if (late.isPresent()) {
       return late.get().reason() + NOT_NEEDED;

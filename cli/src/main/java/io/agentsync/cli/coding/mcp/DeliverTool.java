@@ -5,6 +5,7 @@ import io.agentsync.admin.StoreAdmin;
 import io.agentsync.cli.live.ReceiptReader;
 import io.agentsync.cli.render.agent.JobReceipt;
 import io.agentsync.internal.delivery.Courier;
+import io.agentsync.internal.synchronizer.StoredGathers;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.StoreException;
@@ -36,10 +37,10 @@ record DeliverTool(
           "Nothing was delivered. Pass exactly one of `result` (if you succeeded) and `failure` (if you did not).");
     }
     StringBuilder notes = new StringBuilder(arguments.notes());
+    StoredGathers gathers = admin.gathers();
     Courier courier =
-        admin
-            .localAgents()
-            .explicitCourier(id, worker, note -> notes.append(note).append('\n'))
+        gathers
+            .explicit(gathers.courier(id, worker, note -> notes.append(note).append('\n')))
             .within(RETRY_TIME);
     Delivery receipt;
     try {

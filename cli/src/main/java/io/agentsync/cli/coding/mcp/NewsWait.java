@@ -41,7 +41,7 @@ record NewsWait(StoreAdmin admin, TimeSource time, Duration progressInterval) {
   <T> Optional<T> await(
       Awaited<T> awaited, MeetNews news, Duration maxWait, ToolCall.Progress progress) {
     return admin
-        .localAgents()
+        .scriptWaits()
         .waitingAs(awaited.agent(), () -> awaitNews(awaited, news, maxWait, progress));
   }
 
@@ -58,7 +58,7 @@ record NewsWait(StoreAdmin admin, TimeSource time, Duration progressInterval) {
         };
     try {
       return admin
-          .localAgents()
+          .scriptWaits()
           .tellingCauses(awaited.syncId(), wake, () -> poll(awaited, news, maxWait, progress));
     } finally {
       synchronized (waiting) {

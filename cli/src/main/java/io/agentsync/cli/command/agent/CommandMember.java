@@ -150,7 +150,7 @@ final class CommandMember extends SynchronizedAgent implements MemberListener {
   /** Registering under a named member's name would wait for that member, or hide its crash. */
   private void checkGuest() {
     try {
-      call.admin().localAgents().checkGuest(getName(), settings.phases());
+      call.admin().scriptWaits().checkGuest(getName(), settings.phases());
     } catch (StoreException e) {
       // The registration outlasts an outage, and the application repeats this check.
     }

@@ -12,6 +12,7 @@ import io.agentsync.cli.runner.Redelivery;
 import io.agentsync.cli.runner.SpooledText;
 import io.agentsync.cli.runner.TextSource;
 import io.agentsync.internal.delivery.Courier;
+import io.agentsync.internal.synchronizer.StoredGathers;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreException;
@@ -156,10 +157,11 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
 
   private Delivery handIn(String worker, Optional<Object> result, Supplier<Text> redelivery) {
     try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
-      call.admin().localAgents().recordArrivalsOf(worker);
+      call.admin().scriptWaits().recordArrivalsOf(worker);
+      StoredGathers gathers = call.admin().gathers();
       Delivery delivery =
           deliver(
-              call.admin().localAgents().explicitCourier(id, worker, call.messages()::printError),
+              gathers.explicit(gathers.courier(id, worker, call.messages()::printError)),
               result,
               redelivery);
       Optional<JobReceipt> job = new ReceiptReader(synchronizer).receipt(delivery);

@@ -152,12 +152,12 @@ public final class GatherCommand extends Subcommand<ExitCode> {
     directory.ifPresent(ResultsDirectory::create);
     try (AgentSynchronizer synchronizer = call.store().openOrCreate();
         var _ = new ExitDelay()) {
-      call.admin().localAgents().recordArrivalsOf(lead);
+      call.admin().scriptWaits().recordArrivalsOf(lead);
       Gathering<Object> gathering =
           prepare(synchronizer, synchronizer.gathers().gather(id, lead, Object.class));
       Supplier<Optional<Gathered<Object>>> waiting =
           () -> call.messages().tellingCauses(id, () -> await(synchronizer, gathering));
-      Gathered<Object> gathered = call.admin().localAgents().waitingAs(lead, waiting).orElse(null);
+      Gathered<Object> gathered = call.admin().scriptWaits().waitingAs(lead, waiting).orElse(null);
       if (gathered == null) {
         // Printed here, because the process may be gone as soon as the ExitDelay is closed.
         call.messages().printError(interruption());

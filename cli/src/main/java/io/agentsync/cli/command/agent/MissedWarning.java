@@ -86,7 +86,7 @@ final class MissedWarning implements AutoCloseable {
 
   private MissedByScript missedBefore(long generation) {
     try {
-      return admin.localAgents().missedBefore(syncId, generation, agent);
+      return admin.scriptWaits().missedBefore(syncId, generation, agent);
     } catch (AgentSyncException e) {
       // The outcome must not be lost for the sake of a warning.
       return MissedByScript.NONE;

@@ -56,7 +56,7 @@ public final class RejectedArrivals {
     try {
       String name = call.agent(agent);
       try (AgentSynchronizer synchronizer = call.store().openOrCreate()) {
-        call.admin().localAgents().recordRejectedArrival(syncId, name, reason);
+        call.admin().scriptWaits().recordRejectedArrival(syncId, name, reason);
       }
     } catch (CommandException | AgentSyncException e) {
       // The user is about to see the first mistake, and will find this one after fixing it.

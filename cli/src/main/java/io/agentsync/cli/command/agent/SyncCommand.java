@@ -83,10 +83,10 @@ public final class SyncCommand extends Subcommand<ExitCode> {
 
   private ExitCode arrive(AgentSynchronizer synchronizer, String agent, SyncOptions options) {
     try (var _ = new ExitDelay()) {
-      call.admin().localAgents().recordArrivalsOf(agent);
+      call.admin().scriptWaits().recordArrivalsOf(agent);
       Supplier<SyncResult> meet =
           () ->
-              call.admin().localAgents().waitingAs(agent, () -> meet(synchronizer, agent, options));
+              call.admin().scriptWaits().waitingAs(agent, () -> meet(synchronizer, agent, options));
       AtomicReference<Desertion> givenUp = new AtomicReference<>();
       SyncResult result =
           call.store()

@@ -288,7 +288,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
             call.messages()
                 .tellingCauses(id.syncId(), () -> await(synchronizer, meant, follows, time));
     String agent = call.variable(Invocation.AGENT_VARIABLE).orElse(null);
-    return agent == null ? waiting.get() : call.admin().localAgents().waitingAs(agent, waiting);
+    return agent == null ? waiting.get() : call.admin().scriptWaits().waitingAs(agent, waiting);
   }
 
   /** Another process of the same agent may still arrive, so this is not an error. */
@@ -318,7 +318,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
       }
       return follows
           ? InternalAccess.admin(synchronizer)
-              .localAgents()
+              .scriptWaits()
               .awaitFrom(id.syncId(), id.generation(), timeout)
           : synchronizer.awaitSyncPoint(id.syncId(), id.generation(), timeout);
     } catch (InterruptedException e) {

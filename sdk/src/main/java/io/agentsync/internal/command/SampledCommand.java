@@ -1,4 +1,4 @@
-package io.agentsync.admin;
+package io.agentsync.internal.command;
 
 import io.agentsync.internal.diagnosis.rules.LastStall;
 import io.agentsync.internal.follow.ActivityLog;
@@ -26,7 +26,8 @@ public final class SampledCommand {
   private final BooleanSupplier stopping;
   private volatile Optional<ActivitySample> last = Optional.empty();
 
-  SampledCommand(
+  @SuppressWarnings("exports")
+  public SampledCommand(
       StoreHandle handle,
       TimeSource time,
       JournalName worker,
