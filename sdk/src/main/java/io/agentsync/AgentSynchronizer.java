@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.admin.Reports;
 import io.agentsync.admin.RunName;
 import io.agentsync.admin.StoreAdmin;
 import io.agentsync.internal.agent.StartedCommands;
@@ -32,6 +33,7 @@ import io.agentsync.model.SyncStory;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -242,6 +244,16 @@ public final class AgentSynchronizer implements AutoCloseable {
       }
       return admin;
     }
+  }
+
+  private Reports reports() {
+    return admin().reports();
+  }
+
+  private StoreSurvey readableSurvey() {
+    StoreSurvey survey = survey();
+    Reports.requireReadable(survey.problems());
+    return survey;
   }
 
   /**
@@ -495,7 +507,7 @@ public final class AgentSynchronizer implements AutoCloseable {
 
   /** Returns the status of a sync point's newest generation. */
   public SyncStatus getSyncStatus(String syncId) {
-    return admin().status(syncId);
+    return reports().status(syncId).status();
   }
 
   /**
@@ -505,7 +517,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    * @throws StoreException if any of them cannot be read
    */
   public List<SyncStatus> listActiveSyncPoints() {
-    return admin().readableSurvey().syncPoints();
+    return readableSurvey().syncPoints();
   }
 
   /**
@@ -513,7 +525,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    * records.
    */
   public List<String> syncPointIds() {
-    return admin().syncPointIds();
+    return reports().syncPointIds();
   }
 
   /**
@@ -521,7 +533,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    * errors. This covers the current run, or the whole store if no run is set.
    */
   public StoreSurvey survey() {
-    return admin().survey();
+    return reports().survey().toStoreSurvey();
   }
 
   /**
@@ -530,7 +542,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    * @throws StoreException if any of them cannot be read
    */
   public List<SyncStatus> findInAllRuns(String syncId) {
-    return admin().findInAllRuns(syncId);
+    return reports().findInAllRuns(syncId).stream().map(WaitStatus::status).toList();
   }
 
   /**
@@ -538,7 +550,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    * so it can be slow on a large store.
    */
   public SyncStatistics statistics() {
-    return admin().statistics();
+    return reports().statistics().statistics();
   }
 
   /**
@@ -546,7 +558,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    * run, or the whole store if no run is set.
    */
   public List<Cause> causes() {
-    return admin().readableSurvey().causes();
+    return readableSurvey().causes();
   }
 
   /**
@@ -554,7 +566,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    * has been cleaned up is diagnosed from its history.
    */
   public SyncDiagnosis diagnoseSyncIssues(String syncId) {
-    return admin().diagnose(syncId);
+    return diagnoseSyncIssues(syncId, 0);
   }
 
   /**
@@ -565,17 +577,17 @@ public final class AgentSynchronizer implements AutoCloseable {
    * @throws io.agentsync.model.UnknownSyncPointException if there is no such generation
    */
   public SyncDiagnosis diagnoseSyncIssues(String syncId, long generation) {
-    return admin().diagnose(syncId, generation);
+    return reports().diagnose(syncId, generation).toSyncDiagnosis(reports().writeObstacle());
   }
 
   /** Diagnoses every sync point that {@link #survey} returns, reading the registry only once. */
   public StoreDiagnosis diagnoseAll() {
-    return admin().diagnoseAll();
+    return reports().diagnoseAll().toStoreDiagnosis(location());
   }
 
   /** Returns the recorded history of a sync point, even if it has been cleaned up. */
   public SyncStory story(String syncId) {
-    return admin().story(syncId);
+    return reports().story(syncId).story();
   }
 
   /**
@@ -583,12 +595,12 @@ public final class AgentSynchronizer implements AutoCloseable {
    * sync-diag doctor} does.
    */
   public List<Check> checkUp() {
-    return admin().checkUp();
+    return admin().maintenance().checkUp();
   }
 
   /** Checks only that the store's location is suitable. The store does not have to exist yet. */
   public List<Check> checkUpPlace() {
-    return admin().checkUpPlace();
+    return admin().maintenance().checkUpPlace();
   }
 
   /**
@@ -600,14 +612,14 @@ public final class AgentSynchronizer implements AutoCloseable {
    *     generation does not require
    */
   public RepairReport repair(String syncId, SyncRepair how) {
-    return admin().repair(syncId, how);
+    return reports().repair(syncId, 0, how).report();
   }
 
   /**
    * Performs a dry run of {@link #repair}: returns or throws the same thing, but changes nothing.
    */
   public RepairReport previewRepair(String syncId, SyncRepair how) {
-    return admin().previewRepair(syncId, 0, how);
+    return reports().previewRepair(syncId, 0, how).report();
   }
 
   /** Like {@link #forceCompleteSync(String, String)}, without a reason. */
@@ -666,7 +678,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    *     a gather that no lead has collected or that belongs to a job
    */
   public boolean cleanupSyncPoint(String syncId) {
-    return admin().remove(syncId);
+    return admin().maintenance().remove(syncId);
   }
 
   /**
@@ -676,7 +688,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    * @throws io.agentsync.model.StoreBusyException if another cleanup is running
    */
   public CleanupReport cleanup(CleanupOptions options) {
-    return admin().cleanup(options);
+    return admin().maintenance().cleanup(options, Optional.empty());
   }
 
   /**
@@ -684,7 +696,9 @@ public final class AgentSynchronizer implements AutoCloseable {
    * and whose last record is at least {@code uncollectedOlderThan} old.
    */
   public CleanupReport cleanup(CleanupOptions options, Duration uncollectedOlderThan) {
-    return admin().cleanup(options, uncollectedOlderThan);
+    return admin()
+        .maintenance()
+        .cleanup(options, Optional.of(CleanupOptions.requireAge(uncollectedOlderThan)));
   }
 
   /**

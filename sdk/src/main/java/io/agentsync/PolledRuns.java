@@ -1,6 +1,6 @@
 package io.agentsync;
 
-import io.agentsync.admin.StoreAdmin;
+import io.agentsync.admin.Reports;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.Scope;
@@ -38,15 +38,15 @@ final class PolledRuns {
 
   /** Returns what reads the current causes from the store. */
   Supplier<List<Explanation>> causes(ScopeContext context) {
-    StoreAdmin ownAdmin = new StoreAdmin(context);
-    return () -> causes(context, ownAdmin);
+    Reports own = new Reports(context);
+    return () -> causes(context, own);
   }
 
-  private List<Explanation> causes(ScopeContext context, StoreAdmin ownAdmin) {
-    List<Explanation> causes = new ArrayList<>(ownAdmin.reports().survey().all().causes());
+  private List<Explanation> causes(ScopeContext context, Reports own) {
+    List<Explanation> causes = new ArrayList<>(own.survey().all().causes());
     for (Scope run : List.copyOf(waits.keySet())) {
       waits.remove(run, 0);
-      causes.addAll(new StoreAdmin(context.in(run)).reports().survey().all().causes());
+      causes.addAll(new Reports(context.in(run)).survey().all().causes());
     }
     return causes;
   }

@@ -159,7 +159,7 @@ public final class SyncJob implements AutoCloseable {
    * @throws io.agentsync.model.StoreException if part of the job cannot be read
    */
   public Optional<JobStatus> status() {
-    return lasting.admin().jobs().status();
+    return lasting.admin().reports().jobs().status();
   }
 
   /**

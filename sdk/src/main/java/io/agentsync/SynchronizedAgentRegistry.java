@@ -1,7 +1,7 @@
 package io.agentsync;
 
+import io.agentsync.admin.Reports;
 import io.agentsync.admin.RunName;
-import io.agentsync.admin.StoreAdmin;
 import io.agentsync.internal.agent.Leases;
 import io.agentsync.internal.agent.StartedCommands;
 import io.agentsync.internal.clock.StoreClock;
@@ -350,7 +350,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    */
   public List<AgentInfo> agents() {
     RegistrySurvey survey = survey();
-    StoreAdmin.requireReadable(survey.problems());
+    Reports.requireReadable(survey.problems());
     return survey.agents();
   }
 

@@ -35,7 +35,7 @@ final class AgentSyncJobs extends JobService {
   @Override
   int countRunning() {
     return (int)
-        InternalAccess.admin(sync).jobs().since(Instant.now()).jobs().stream()
+        InternalAccess.admin(sync).reports().jobs().since(Instant.now()).jobs().stream()
             .filter(it -> it.ended().isEmpty())
             .count();
   }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.StoreLocation;
 import io.agentsync.cli.testing.Modes;
 import io.agentsync.cli.testing.Page;
@@ -228,7 +227,7 @@ class RemediesTest {
 
   private static List<Finding> findings(Path store, int minutesLater) {
     try (AgentSynchronizer sync = open(store, minutesLater)) {
-      return InternalAccess.admin(sync).diagnoseAll().syncPoints().stream()
+      return sync.diagnoseAll().syncPoints().stream()
           .flatMap(point -> point.findings().stream())
           .toList();
     }

@@ -1,25 +1,48 @@
 package io.agentsync.admin;
 
+import io.agentsync.internal.alert.CheckResult;
+import io.agentsync.internal.diagnosis.GatherOutcomes;
+import io.agentsync.internal.engine.WriteObstacles;
+import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.inspect.JobCache;
 import io.agentsync.internal.inspect.JobIndex;
 import io.agentsync.internal.inspect.OperatorRepairs;
 import io.agentsync.internal.inspect.StoreInspector;
+import io.agentsync.internal.inspect.SurveyFiles;
+import io.agentsync.internal.inspect.health.FinishedAgents;
+import io.agentsync.internal.inspect.health.LaterSuccesses;
+import io.agentsync.internal.inspect.health.RequiredAgents;
+import io.agentsync.internal.inspect.health.RequiredCapabilities;
 import io.agentsync.internal.inspect.health.StoreSurveyor;
+import io.agentsync.internal.inspect.health.VanishedFailures;
+import io.agentsync.internal.synchronizer.ScopeContext;
+import io.agentsync.internal.synchronizer.StoredGathers;
+import io.agentsync.internal.syncpoint.FanOutStages;
+import io.agentsync.internal.view.CombinedStore;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
-import io.agentsync.journal.Space;
 import io.agentsync.model.InternalModel;
 import io.agentsync.model.Names;
+import io.agentsync.model.Problem;
+import io.agentsync.model.RegistrySurvey;
+import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Activities;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.CheckIns;
 import io.agentsync.model.report.Crashes;
+import io.agentsync.model.report.FanOutStage;
+import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.StoreReport;
 import io.agentsync.model.report.StoreSnapshot;
 import io.agentsync.model.report.Story;
+import io.agentsync.model.report.Tally;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitHistory;
@@ -34,36 +57,54 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * The results of {@link StoreAdmin} in the form that the tool presents: each cause has its actions,
- * and each gather its state. The methods of the same names in {@code StoreAdmin} describe the
- * arguments and exceptions. This class is thread-safe.
+ * Reads the reports on a run, a job or a whole store, and repairs single waits. Each cause has its
+ * actions, and each gather its state. {@code AgentSynchronizer} returns the public views of these
+ * results, and its methods describe the arguments and exceptions.
+ *
+ * <p>Only a repair writes, so a read-only client can use all else. This class is thread-safe.
  */
 public final class Reports {
 
-  private final Space space;
-  private final Scope scope;
-  private final StoreInspector inspector;
-  private final StoreSurveyor surveyor;
-  private final OperatorRepairs repairs;
-  private final TimeSource time;
+  /** One thread reads the store for all of these, so more of them would gain little. */
+  private static final int MOST_THREADS = 4;
+
+  /** What readers see: the gathers among the sync points. */
+  final StoreView view;
+
+  final StoreInspector inspector;
+  final AgentReader agents;
+  final JobCache cache;
+  final TimeSource time;
+
+  private final ScopeContext context;
   private final Function<Scope, JobIndex> indexes;
 
-  Reports(
-      Space space,
-      StoreInspector inspector,
-      StoreSurveyor surveyor,
-      OperatorRepairs repairs,
-      TimeSource time,
-      Function<Scope, JobIndex> indexes) {
-    this.space = space;
-    this.scope = SyncSpaces.scopeOf(space);
-    this.inspector = inspector;
-    this.surveyor = surveyor;
-    this.repairs = repairs;
-    this.time = time;
+  /** Creates the reports on the job or run of a context, or else on the whole store. */
+  @SuppressWarnings("exports")
+  public Reports(ScopeContext context) {
+    this.context = context;
+    this.time = context.timeForReaders();
+    this.view = StoreView.of(new CombinedStore(context.store()));
+    this.inspector = new StoreInspector(view, time, context.audience());
+    this.agents = new AgentReader(context.store(), time, context.scope());
+    this.cache =
+        new JobCache(context.store(), context.audience(), new JobSettler(time, context.audience()));
+    this.indexes = covered -> new JobIndex(view, covered, Optional.of(cache));
+  }
+
+  private Reports(Reports all, Function<Scope, JobIndex> indexes) {
+    this.context = all.context;
+    this.time = all.time;
+    this.view = all.view;
+    this.inspector = all.inspector;
+    this.agents = all.agents;
+    this.cache = all.cache;
     this.indexes = indexes;
   }
 
@@ -73,21 +114,42 @@ public final class Reports {
    */
   public Reports inOnePass() {
     Map<Scope, JobIndex> known = new HashMap<>();
-    return new Reports(
-        space, inspector, surveyor, repairs, time, it -> known.computeIfAbsent(it, indexes));
+    return new Reports(this, it -> known.computeIfAbsent(it, indexes));
   }
 
-  JobIndex index() {
-    return indexes.apply(scope);
+  /**
+   * Saves what reports have found out about many sync points or jobs, so that the next process only
+   * has to read what has changed. Only the same build may be given these bytes again.
+   *
+   * @param load returns the bytes saved under a name; content that is not recognized is ignored
+   * @param save saves bytes under a name
+   */
+  public void saveSurveys(Function<String, byte[]> load, BiConsumer<String, byte[]> save) {
+    SurveyFiles files = new SurveyFiles(context.location(), load, save);
+    inspector.saveSurveys(files);
+    cache.saveTo(files);
   }
 
-  public HealthReports health() {
-    return new HealthReports(this::index, time, scope);
+  /** Lets the first report on many jobs use up to four threads, as far as there are processors. */
+  public void reportInParallel() {
+    cache.settleOn(Math.min(MOST_THREADS, Runtime.getRuntime().availableProcessors()));
+  }
+
+  /** Lists and finds jobs and runs, and reads their stories. */
+  public JobReports jobs() {
+    return new JobReports(view, this::index, time, context.audience());
+  }
+
+  /** Returns what keeps all agents from writing to the store, as far as its engine can tell. */
+  public Optional<String> writeObstacle() {
+    return context.store() instanceof WriteObstacles engine
+        ? engine.writeObstacle()
+        : Optional.empty();
   }
 
   /** Returns only the waits and their causes. It reads no more, so it has no verdict. */
   public StoreReport survey() {
-    return surveyor.survey(index());
+    return surveyor().survey(index());
   }
 
   /** Also returns the agents, and the problems for someone who is investigating. */
@@ -97,14 +159,13 @@ public final class Reports {
 
   /** Does the same with the thresholds of a check. */
   public StoreReport report(HealthCheck check) {
-    return health().judge(check, surveyor.surveyWithAgents(index()));
+    return judge(check, surveyor().surveyWithAgents(index()));
   }
 
   /** Also returns what the agents are doing, as the same pass has found it. */
   public StoreSnapshot snapshot(HealthCheck check) {
-    StoreSnapshot found = surveyor.snapshot(index());
-    return new StoreSnapshot(
-        health().judge(check, found.report()), found.activities(), found.whereabouts());
+    StoreSnapshot found = surveyor().snapshot(index());
+    return new StoreSnapshot(judge(check, found.report()), found.activities(), found.whereabouts());
   }
 
   /** Returns a report that has the diagnosis of every wait. */
@@ -113,7 +174,7 @@ public final class Reports {
   }
 
   public StoreReport diagnoseAll(HealthCheck check) {
-    return health().judge(check, surveyor.diagnoseAll(index(), any -> true, it -> it));
+    return judge(check, surveyor().diagnoseAll(index(), any -> true, it -> it));
   }
 
   /**
@@ -121,11 +182,26 @@ public final class Reports {
    * check in}.
    */
   public StoreReport diagnoseForCodingAgents() {
-    return health()
-        .judge(
-            HealthCheck.ofDiagnosis(time.now().wall()),
-            surveyor.diagnoseAll(
-                index(), it -> it.status().open() || !it.healthy(), CheckIns::optional));
+    return judge(
+        HealthCheck.ofDiagnosis(time.now().wall()),
+        surveyor()
+            .diagnoseAll(index(), it -> it.status().open() || !it.healthy(), CheckIns::optional));
+  }
+
+  /**
+   * Returns what it takes to compare a verdict with the earlier ones.
+   *
+   * @param unreadable what the check could not read
+   */
+  public CheckResult checkResult(
+      HealthCheck check, StoreReport found, Collection<Problem> unreadable) {
+    return new CheckResult(
+        check.now(),
+        found,
+        found.grouped().agents().stream().filter(it -> !check.hasForgotten(it)).toList(),
+        unreadable,
+        (since, problems) -> new VanishedFailures(index(), time, since).withRuns(found, problems),
+        new FinishedAgents(index().view(), time)::among);
   }
 
   /**
@@ -134,6 +210,21 @@ public final class Reports {
    */
   public Roster agents() {
     return inspector.agents().roster(index());
+  }
+
+  /** Returns only the agents of this job, or those outside jobs, as their journals have them. */
+  public RegistrySurvey registry() {
+    return agents.survey();
+  }
+
+  /**
+   * Returns the most recent role of each of the given agents, sorted by ID. This includes agents
+   * that have been deregistered, for as long as their history exists. Agents that have no role or
+   * cannot be read are omitted.
+   */
+  public Map<String, String> roles(Collection<String> agentIds) {
+    InternalModel.requireAll("agentIds", agentIds).forEach(id -> Names.require("agent ID", id));
+    return agents.roles(agentIds);
   }
 
   /** Returns the activities of agents in any jobs. */
@@ -165,8 +256,13 @@ public final class Reports {
     return inspector.firstGeneration(point);
   }
 
+  public List<String> syncPointIds() {
+    return new SyncPointReader(view)
+        .list(SyncSpaces.syncPoints(context.scope())).stream().map(JournalName::id).toList();
+  }
+
   public List<WaitStatus> findInAllRuns(String syncId) {
-    return inspector.everywhere(point(syncId).id(), indexes.apply(Scope.NONE));
+    return inspector.everywhere(context.point(syncId).id(), indexes.apply(Scope.NONE));
   }
 
   public WaitHistory statistics() {
@@ -183,35 +279,111 @@ public final class Reports {
   }
 
   public WaitStatus status(String syncId) {
-    return inspector.status(point(syncId));
+    return inspector.status(context.point(syncId));
   }
 
   public WaitDiagnosis diagnose(String syncId) {
-    return inspector.diagnose(point(syncId));
+    return inspector.diagnose(context.point(syncId));
   }
 
   public WaitDiagnosis diagnose(String syncId, long generation) {
-    return inspector.diagnose(point(syncId), generation);
+    return inspector.diagnose(context.point(syncId), generation);
+  }
+
+  /** Returns the step or fan-out with the given ID; empty for any other wait. */
+  public Optional<FanOutStage> stage(String gatherId) {
+    return context
+        .gathers()
+        .reader()
+        .read(SyncSpaces.gather(context.point(gatherId)), it -> FanOutStages.of(gatherId, it))
+        .flatMap(stage -> stage);
+  }
+
+  /** Returns what people call the lead and the workers of a wait in this job. */
+  public ShownNames names(String syncId) {
+    return ShownNames.of(context.scope(), stage(syncId));
+  }
+
+  /** Explains one attempt of a gather to people; empty if there is no such attempt. */
+  public Optional<WaitDiagnosis> explain(String gatherId, long attempt) {
+    StoredGathers gathers = context.gathers();
+    return gathers
+        .read(gatherId)
+        .filter(it -> it.status().point().generation() == attempt)
+        .or(() -> gathers.read(gatherId, attempt))
+        .map(gathers::explain)
+        .map(GatherOutcomes::diagnosis);
+  }
+
+  /** Returns the verdict on one wait, given the {@link #writeObstacle}. */
+  public Tally verdictOn(WaitDiagnosis wait, Optional<String> obstacle) {
+    if (obstacle.isEmpty()) {
+      return wait.tally();
+    }
+    StoreReport alone =
+        StoreReport.ofWaits(List.of(wait.point()), List.of(wait), wait.explanations(), List.of())
+            .with(
+                List.of(
+                    HealthProblem.ofStore(
+                        HealthProblem.Type.UNWRITABLE_STORE, context.location(), obstacle.get())));
+    return HealthCheck.ofDiagnosis(time.now().wall()).judge(alone, any -> List.of()).tally();
   }
 
   public Story story(String syncId) {
-    return inspector.story(point(syncId));
+    return inspector.story(context.point(syncId));
   }
 
   public WaitRepair repair(String syncId, long generation, SyncRepair how) {
-    return repairs.repair(point(syncId), generation, InternalModel.require("how", how));
+    return repairs().repair(context.point(syncId), generation, InternalModel.require("how", how));
   }
 
   public WaitRepair previewRepair(String syncId, long generation, SyncRepair how) {
-    return repairs.preview(point(syncId), generation, InternalModel.require("how", how));
+    return repairs().preview(context.point(syncId), generation, InternalModel.require("how", how));
   }
 
   /** Returns the round of a generation, if it is at a phase and the store still has it. */
   public Optional<Long> round(String syncId, long generation) {
-    return inspector.round(point(syncId), generation);
+    return inspector.round(context.point(syncId), generation);
   }
 
-  private JournalName point(String syncId) {
-    return space.journal(Names.require("sync point ID", syncId));
+  /** Throws a {@link StoreException} for the first problem that may be hiding data, if any. */
+  public static void requireReadable(List<Problem> problems) {
+    for (Problem problem : problems) {
+      if (!problem.unused()) {
+        throw new StoreException(problem.path(), problem.reason(), null);
+      }
+    }
+  }
+
+  /** Adds the verdict to what a pass has found. In one run or job, no failure is forgotten. */
+  private StoreReport judge(HealthCheck check, StoreReport found) {
+    Scope scope = context.scope();
+    RequiredAgents required = new RequiredAgents(index().view(), time, scope);
+    RequiredCapabilities capable = new RequiredCapabilities(index().view(), time, scope);
+    StoreReport judged =
+        check.judge(
+            found,
+            troubled ->
+                Stream.concat(
+                        required.missing(check.required(), troubled).stream(),
+                        capable.missing(check.capabilities(), found).stream())
+                    .toList());
+    Predicate<HealthProblem> isOld = it -> it.counts() && check.isOld(it.endedAt());
+    return scope.run().isEmpty() && judged.problems().stream().anyMatch(isOld)
+        ? new LaterSuccesses(index(), found.points()).forget(judged, isOld)
+        : judged;
+  }
+
+  private JobIndex index() {
+    return indexes.apply(context.scope());
+  }
+
+  private StoreSurveyor surveyor() {
+    return new StoreSurveyor(time, context.audience(), inspector, this::writeObstacle);
+  }
+
+  private OperatorRepairs repairs() {
+    return new OperatorRepairs(
+        context.store(), inspector, context.handle(), time, context.settings().operator());
   }
 }

@@ -68,12 +68,12 @@ class GatherOfTest {
           }
         });
     Map<String, byte[]> saved = new HashMap<>();
-    InternalAccess.admin(sync).saveSurveys(name -> new byte[0], saved::put);
+    InternalAccess.admin(sync).reports().saveSurveys(name -> new byte[0], saved::put);
     sync.survey();
     assertThat(saved).isNotEmpty();
 
     try (AgentSynchronizer next = AgentSynchronizer.open(store)) {
-      InternalAccess.admin(next).saveSurveys(saved::get, saved::put);
+      InternalAccess.admin(next).reports().saveSurveys(saved::get, saved::put);
       assertThat(InternalAccess.admin(next).reports().survey().points().get(0).gather())
           .isPresent();
     }

@@ -111,7 +111,7 @@ class ConversationsTest {
     client.destroyForcibly().waitFor();
     synchronizer.arrive("p", "web", Set.of("api"), SyncOptions.builder().build());
 
-    assertThat(InternalAccess.admin(synchronizer).diagnoseAll().causes())
+    assertThat(synchronizer.diagnoseAll().causes())
         .extracting(Cause::kind)
         .containsExactly(CauseKind.LEFT);
   }

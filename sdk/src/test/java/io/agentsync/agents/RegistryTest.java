@@ -90,7 +90,7 @@ class RegistryTest {
           .hasMessageContaining("b.jsonl");
     }
     try (AgentSynchronizer sync = AgentSynchronizer.open(directory)) {
-      RegistrySurvey found = InternalAccess.admin(sync).agents();
+      RegistrySurvey found = InternalAccess.admin(sync).reports().registry();
       assertThat(found.agents()).extracting(AgentInfo::agentId).contains("a", "b");
       assertThat(found.problems()).hasSize(1);
     }

@@ -70,7 +70,7 @@ class ArrivalsThatStayTest {
     arrive("a", 0);
     arrive("b", 0);
     try (AgentSynchronizer sync = AgentSynchronizer.open(directory)) {
-      InternalAccess.admin(sync).cleanup(CleanupOptions.COMPLETED);
+      sync.cleanup(CleanupOptions.COMPLETED);
     }
 
     SyncStatus again = arrive("a", 0);
@@ -125,7 +125,10 @@ class ArrivalsThatStayTest {
     arrive("a", 1);
     try (AgentSynchronizer sync = AgentSynchronizer.open(directory)) {
       assertThatThrownBy(() ->
-              InternalAccess.admin(sync).repair("p", 1, new SyncRepair.Force(Optional.empty())))
+              InternalAccess.admin(sync)
+                  .reports()
+                  .repair("p", 1, new SyncRepair.Force(Optional.empty()))
+                  .report())
           .isInstanceOf(AgentSyncException.class)
           .hasMessageContaining("generation 1");
       assertThat(sync.getSyncStatus("p").open()).isTrue();

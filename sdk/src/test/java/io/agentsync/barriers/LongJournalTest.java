@@ -3,7 +3,6 @@ package io.agentsync.barriers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.ExpectedSpec;
@@ -96,10 +95,10 @@ class LongJournalTest {
 
   private void assertGoesOn(long rounds, String file) throws Exception {
     try (AgentSynchronizer sync = AgentSynchronizer.open(directory)) {
-      SyncStatus status = InternalAccess.admin(sync).survey().syncPoints().get(0);
+      SyncStatus status = sync.survey().syncPoints().get(0);
       assertThat(status.generation()).isEqualTo(rounds);
       assertThat(status.outcome()).hasValue(SyncOutcome.COMPLETED);
-      assertThat(InternalAccess.admin(sync).survey().problems()).isEmpty();
+      assertThat(sync.survey().problems()).isEmpty();
       assertThat(sync.diagnoseSyncIssues("p").findings()).isEmpty();
 
       for (long round = rounds + 1; round <= rounds + 2; round++) {
@@ -108,7 +107,7 @@ class LongJournalTest {
         assertThat(a.get().generation()).isEqualTo(b.get().generation()).isEqualTo(round);
       }
       assertThat(directory.resolve(file)).exists();
-      assertThat(InternalAccess.admin(sync).cleanup(CleanupOptions.COMPLETED).problems()).isEmpty();
+      assertThat(sync.cleanup(CleanupOptions.COMPLETED).problems()).isEmpty();
       assertThat(sync.joinOrCreateSyncPoint("p", "a", Set.of("a")).get().generation())
           .isEqualTo(rounds + 3);
     }

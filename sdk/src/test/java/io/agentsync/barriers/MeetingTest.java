@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.Durability;
@@ -65,24 +64,22 @@ class MeetingTest {
     Path journal = directory.resolve("syncpoints").resolve("p.jsonl");
     String before = Files.readString(journal);
 
-    RepairReport preview = InternalAccess.admin(sync).previewRepair("p", 0, excuse);
+    RepairReport preview = sync.previewRepair("p", excuse);
     assertThat(Files.readString(journal)).isEqualTo(before);
-    RepairReport repair = InternalAccess.admin(sync).repair("p", excuse);
+    RepairReport repair = sync.repair("p", excuse);
 
     assertThat(preview.effective()).isTrue();
     assertThat(preview.after().outcome()).isEqualTo(repair.after().outcome());
     assertThat(repair.after().outcome()).contains(SyncOutcome.COMPLETED);
     assertThat(repair.actor()).isEqualTo(System.getProperty("user.name"));
     assertThat(a.get().actor()).contains(repair.actor());
-    assertThat(InternalAccess.admin(sync).previewRepair("p", 0, excuse).effective()).isFalse();
+    assertThat(sync.previewRepair("p", excuse).effective()).isFalse();
   }
 
   @Test
   void sp16_aPreviewTakesNoPartInTheStore() throws Exception {
     Files.createDirectories(directory.resolve("syncpoints"));
-    assertThatThrownBy(() ->
-            InternalAccess.admin(sync)
-                .previewRepair("p", 0, new SyncRepair.Abort(Optional.empty())))
+    assertThatThrownBy(() -> sync.previewRepair("p", new SyncRepair.Abort(Optional.empty())))
         .isInstanceOf(UnknownSyncPointException.class);
     assertThat(directory.resolve("sessions")).doesNotExist();
   }
@@ -153,7 +150,7 @@ class MeetingTest {
     CompletableFuture<SyncResult> open = sync.joinOrCreateSyncPoint("open", "a", AB);
 
     assertThat(sync.cleanupSyncPoint("open")).isFalse();
-    assertThat(InternalAccess.admin(sync).cleanup(CleanupOptions.COMPLETED).removed())
+    assertThat(sync.cleanup(CleanupOptions.COMPLETED).removed())
         .extracting(item -> item.id())
         .containsExactly("done");
     assertThat(sync.listActiveSyncPoints())
@@ -172,8 +169,7 @@ class MeetingTest {
     Files.writeString(elsewhere.resolve("precious"), "text");
     for (Path place : List.of(nowhere, elsewhere)) {
       try (AgentSynchronizer other = AgentSynchronizer.open(place)) {
-        assertThat(InternalAccess.admin(other).cleanup(CleanupOptions.COMPLETED).removed())
-            .isEmpty();
+        assertThat(other.cleanup(CleanupOptions.COMPLETED).removed()).isEmpty();
         assertThat(other.cleanupSyncPoint("p")).isFalse();
         assertThat(other.listActiveSyncPoints()).isEmpty();
       }
@@ -193,7 +189,7 @@ class MeetingTest {
         {"kind":"arrive","op":"o","generation":1,"agent":"a","at":"2026-01-01T00:00:00Z","view":{"required":["a"],"rule":"all","timeoutMillis":1000}}
         """);
     try (AgentSynchronizer other = AgentSynchronizer.open(byHand)) {
-      assertThat(InternalAccess.admin(other).cleanup(CleanupOptions.COMPLETED).removed())
+      assertThat(other.cleanup(CleanupOptions.COMPLETED).removed())
           .extracting(item -> item.id())
           .containsExactly("p");
       assertThat(other.listActiveSyncPoints()).isEmpty();
@@ -224,7 +220,7 @@ class MeetingTest {
         .hasMessageContaining("byte 1 ");
     assertThatThrownBy(() -> sync.getSyncStatus("p"))
         .isInstanceOf(UnreadableSyncPointException.class);
-    assertThat(InternalAccess.admin(sync).survey().problems()).hasSize(2);
+    assertThat(sync.survey().problems()).hasSize(2);
     assertThatThrownBy(() -> sync.getSyncStatus("begun"))
         .isInstanceOf(UnknownSyncPointException.class);
 
@@ -245,7 +241,7 @@ class MeetingTest {
     assertThatThrownBy(sync.joinOrCreateSyncPoint("p", "a", AB)::get)
         .hasMessageContaining("format 2");
     assertThat(Files.readAllBytes(journal("p"))).isEqualTo(before);
-    assertThat(InternalAccess.admin(sync).survey().problems())
+    assertThat(sync.survey().problems())
         .singleElement()
         .satisfies(p -> assertThat(p.path()).contains("p.jsonl"));
   }
@@ -291,7 +287,7 @@ class MeetingTest {
     }
 
     assertThat(sync.listActiveSyncPoints()).hasSize(1000);
-    assertThat(InternalAccess.admin(sync).cleanup(CleanupOptions.COMPLETED).removed())
+    assertThat(sync.cleanup(CleanupOptions.COMPLETED).removed())
         .filteredOn(item -> item.kind().label().equals("syncPoint"))
         .hasSize(1000);
   }

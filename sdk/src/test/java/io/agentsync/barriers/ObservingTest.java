@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.UnknownSyncPointException;
@@ -66,9 +65,7 @@ class ObservingTest {
 
     assertThat(seen.get(30, TimeUnit.SECONDS).outcome()).isEqualTo(SyncOutcome.COMPLETED);
     assertThat(a.join().arrived()).containsExactly("a", "b");
-    assertThat(InternalAccess.admin(sync).story("p").lines())
-        .filteredOn(line -> line.what().equals("arrive"))
-        .hasSize(2);
+    assertThat(sync.story("p").lines()).filteredOn(line -> line.what().equals("arrive")).hasSize(2);
   }
 
   @Test

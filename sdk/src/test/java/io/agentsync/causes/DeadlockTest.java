@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Finding;
@@ -58,7 +57,7 @@ class DeadlockTest {
     assertThat(atP.evidence()).endsWith("a is waiting at p for b; b is waiting at q for a");
     assertThat(atP.remedy()).contains(" excuse 'p#1' b");
     assertThat(atQ).isEqualTo(atP);
-    assertThat(InternalAccess.admin(synchronizer).diagnoseAll().causes())
+    assertThat(synchronizer.diagnoseAll().causes())
         .extracting(Cause::kind, Cause::agents, Cause::syncIds)
         .containsExactly(tuple(CauseKind.DEADLOCK, Set.of("a", "b"), Set.of("p", "q")));
 
@@ -87,7 +86,7 @@ class DeadlockTest {
             assertThat(finding.severity()).isEqualTo(Severity.INFO);
           });
     }
-    assertThat(InternalAccess.admin(synchronizer).survey().causes())
+    assertThat(synchronizer.survey().causes())
         .singleElement()
         .satisfies(cause -> {
           assertThat(cause.kind()).isEqualTo(CauseKind.NEVER_STARTED);
@@ -123,7 +122,7 @@ class DeadlockTest {
       CompletableFuture<?> b = other.joinOrCreateSyncPoint("q", "b", AB, LONG);
       assertThat(CompletableFuture.anyOf(a, b)).isNotDone();
 
-      assertThat(InternalAccess.admin(synchronizer).diagnoseAll().syncPoints())
+      assertThat(synchronizer.diagnoseAll().syncPoints())
           .hasSize(2)
           .allSatisfy(diagnosis ->
               assertThat(diagnosis.findings())

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathers;
-import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
@@ -318,7 +317,7 @@ class JobTrimmingTest {
     time.advance(HISTORY);
     long before = lines();
 
-    CleanupReport preview = InternalAccess.admin(sync).cleanup(options(true));
+    CleanupReport preview = sync.cleanup(options(true));
 
     assertThat(lines()).isEqualTo(before);
     assertThat(preview.removed()).isNotEmpty().isEqualTo(cleanUpAfter(DAY).removed());
@@ -340,7 +339,7 @@ class JobTrimmingTest {
     night("new");
     time.advance(HISTORY);
 
-    InternalAccess.admin(sync).cleanup(CleanupOptions.COMPLETED);
+    sync.cleanup(CleanupOptions.COMPLETED);
 
     assertThat(night("old", "new")).containsExactly("old");
   }
@@ -353,7 +352,7 @@ class JobTrimmingTest {
     Files.writeString(journal, Files.readString(journal) + "\nnot a record\n");
     time.advance(HISTORY);
 
-    assertThat(InternalAccess.admin(sync).cleanup(options(false)).problems()).isNotEmpty();
+    assertThat(sync.cleanup(options(false)).problems()).isNotEmpty();
 
     assertThat(filesWith("about old")).containsExactly(journal);
   }
@@ -422,7 +421,7 @@ class JobTrimmingTest {
 
   private CleanupReport cleanUpAfter(Duration pause) {
     time.advance(pause);
-    CleanupReport report = InternalAccess.admin(sync).cleanup(options(false));
+    CleanupReport report = sync.cleanup(options(false));
     assertThat(report.problems()).isEmpty();
     return report;
   }

@@ -145,7 +145,7 @@ class NightlyYearTest {
             .durability(Durability.PROCESS)
             .time(jobs.time)
             .build()) {
-      problems.addAll(InternalAccess.admin(process).cleanup(CRONTAB, WEEK).problems());
+      problems.addAll(process.cleanup(CRONTAB, WEEK).problems());
     }
   }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.Contexts;
 import io.agentsync.Gathers;
-import io.agentsync.InternalAccess;
 import io.agentsync.internal.agent.Deliveries;
 import io.agentsync.internal.delivery.Courier;
 import io.agentsync.internal.synchronizer.StoredGathers;
@@ -102,7 +101,7 @@ class DisplayNamesTest extends SyncJobTestBase {
   void theStoryShowsTheName() {
     stored("a.txt");
 
-    assertThat(InternalAccess.admin(job.synchronizer()).story("g").lines())
+    assertThat(job.synchronizer().story("g").lines())
         .extracting(StoryLine::meaning)
         .contains("started its work on a.txt");
   }

@@ -8,7 +8,7 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.Contexts;
 import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
-import io.agentsync.admin.HealthReports;
+import io.agentsync.admin.ServiceHealth;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.GatherStatus;
 import java.time.Duration;
@@ -110,7 +110,7 @@ class DrainTest {
 
     assertThatThrownBy(caller::get).hasCauseInstanceOf(AgentSyncException.class);
     assertThat(status("g").failures()).isEmpty();
-    assertThat(HealthReports.details(InternalAccess.admin(observer), HOUR).failures()).isEmpty();
+    assertThat(ServiceHealth.read(InternalAccess.admin(observer), HOUR).failures()).isEmpty();
   }
 
   @Test

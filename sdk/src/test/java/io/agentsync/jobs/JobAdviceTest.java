@@ -197,7 +197,7 @@ class JobAdviceTest extends SyncJobTestBase {
     job.synchronizer().registry().deregisterAgent("a");
     time.advance(Duration.ofSeconds(20));
 
-    assertThat(InternalAccess.admin(job.synchronizer()).diagnose("g").causes().get(0).remedies())
+    assertThat(job.synchronizer().diagnoseSyncIssues("g").causes().get(0).remedies())
         .singleElement()
         .asString()
         .contains("nothing needs repair");
@@ -230,7 +230,7 @@ class JobAdviceTest extends SyncJobTestBase {
     time.advance(Duration.ofSeconds(1));
     job.synchronizer().registry().deregisterAgent("a");
 
-    assertThat(InternalAccess.admin(job.synchronizer()).diagnose("g").causes().get(0).remedies())
+    assertThat(job.synchronizer().diagnoseSyncIssues("g").causes().get(0).remedies())
         .singleElement()
         .asString()
         .contains("a may have been stuck");

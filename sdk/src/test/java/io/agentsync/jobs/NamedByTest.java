@@ -41,6 +41,7 @@ class NamedByTest extends SyncJobTestBase {
 
     assertThat(
             InternalAccess.admin(job.synchronizer())
+                .reports()
                 .stage("g")
                 .orElseThrow()
                 .displayNames()
@@ -90,6 +91,7 @@ class NamedByTest extends SyncJobTestBase {
 
     assertThat(
             InternalAccess.admin(job.synchronizer())
+                .reports()
                 .stage("g")
                 .orElseThrow()
                 .displayNames()

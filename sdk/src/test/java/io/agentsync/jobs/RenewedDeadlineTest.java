@@ -57,7 +57,7 @@ class RenewedDeadlineTest extends SyncJobTestBase {
   }
 
   private List<StoryLine> extensions() {
-    return InternalAccess.admin(job.synchronizer()).story("g").lines().stream()
+    return job.synchronizer().story("g").lines().stream()
         .filter(it -> it.what().equals("extend"))
         .toList();
   }

@@ -126,11 +126,11 @@ class JobCacheTest {
         reports.diagnoseAll(),
         reports.agents(),
         reports.timeline(Optional.empty()),
-        admin.jobs().since(Instant.MIN));
+        admin.reports().jobs().since(Instant.MIN));
   }
 
   private static Map<String, JobOutcome> outcomes(StoreAdmin admin) {
-    return admin.jobs().since(Instant.MIN).jobs().stream()
+    return admin.reports().jobs().since(Instant.MIN).jobs().stream()
         .collect(Collectors.toMap(JobSummary::id, JobSummary::outcome));
   }
 
@@ -150,7 +150,7 @@ class JobCacheTest {
     Files.writeString(gatherOf("good-3"), "\n{\"kind\":7}\n", StandardOpenOption.APPEND);
     age("good-3");
     StoreAdmin parallel = newProcess();
-    parallel.reportInParallel();
+    parallel.reports().reportInParallel();
 
     assertThat(allReports(parallel)).isEqualTo(allReports(newProcess()));
   }
@@ -221,7 +221,7 @@ class JobCacheTest {
     Instant since = jobs.time.now().wall();
     failAndSucceed(0);
     if (cleanedUp) {
-      InternalAccess.admin(jobs.outside()).cleanup(CleanupOptions.COMPLETED);
+      jobs.outside().cleanup(CleanupOptions.COMPLETED);
       assertThat(directory.resolve("jobs/poll.jsonl")).doesNotExist();
     }
 
@@ -273,12 +273,11 @@ class JobCacheTest {
   /** Runs a health check with a warm cache, and records only the reads of that check. */
   private List<HealthProblem> vanishedSince(Instant since) {
     StoreAdmin admin = newProcess();
-    admin.survey();
+    admin.reports().survey();
     read.clear();
     Reports pass = admin.reports().inOnePass();
     HealthCheck check = HealthCheck.usual(jobs.time.now().wall());
-    return pass.health()
-        .checkResult(check, pass.report(), List.of())
+    return pass.checkResult(check, pass.report(), List.of())
         .vanished()
         .apply(since, new ArrayList<>());
   }
@@ -287,10 +286,10 @@ class JobCacheTest {
   void aJobThatHasJustBeenWrittenIsNotCached() throws IOException {
     Files.setLastModifiedTime(gatherOf("good"), FileTime.from(Instant.now().plusSeconds(3600)));
     StoreAdmin admin = newProcess();
-    admin.survey();
+    admin.reports().survey();
     read.clear();
 
-    admin.survey();
+    admin.reports().survey();
 
     assertThat(read).containsOnly("good");
   }
@@ -300,10 +299,10 @@ class JobCacheTest {
     jobs.in("good").registry().registerAgent("late", "", List.of());
     Files.setLastModifiedTime(directory.resolve("runs/good/jobagents/late.jsonl"), LONG_AGO);
     StoreAdmin admin = newProcess();
-    admin.survey();
+    admin.reports().survey();
     read.clear();
 
-    admin.survey();
+    admin.reports().survey();
 
     assertThat(read).contains("good").doesNotContain("failed");
   }
@@ -325,7 +324,7 @@ class JobCacheTest {
     jobs.in("good").cleanup(CleanupOptions.COMPLETED);
     read.clear();
 
-    assertThat(admin.jobs().since(Instant.MIN).jobs())
+    assertThat(admin.reports().jobs().since(Instant.MIN).jobs())
         .filteredOn(JobSummary::cleanedUp)
         .extracting(JobSummary::id)
         .containsExactly("good");
@@ -335,32 +334,34 @@ class JobCacheTest {
   @Test
   void damageIsReportedEvenIfTheFileKeepsItsLengthAndTime() throws IOException {
     StoreAdmin admin = newProcess();
-    admin.survey();
+    admin.reports().survey();
 
     Files.writeString(
         gatherOf("good"), Files.readString(gatherOf("good")).replace("\"collect\"", "\"collapse"));
     age("good");
 
-    assertThat(admin.survey().problems()).isNotEmpty();
+    assertThat(admin.reports().survey().toStoreSurvey().problems()).isNotEmpty();
   }
 
   @Test
   void aRunWithTheNameOfASettledJobIsFound() {
     StoreAdmin admin = newProcess();
-    admin.survey();
+    admin.reports().survey();
 
     jobs.outside().inRun("good").arrive("draft", "a", Set.of("a", "b"), SyncOptions.none());
 
-    assertThat(admin.survey().syncPoints()).extracting(SyncStatus::syncId).contains("draft");
+    assertThat(admin.reports().survey().toStoreSurvey().syncPoints())
+        .extracting(SyncStatus::syncId)
+        .contains("draft");
   }
 
   @Test
   void aCleanupReadsAJobThatIsCached() {
     StoreAdmin admin = newProcess();
-    admin.survey();
+    admin.reports().survey();
     read.clear();
 
-    admin.cleanup(CleanupOptions.COMPLETED);
+    admin.maintenance().cleanup(CleanupOptions.COMPLETED, Optional.empty());
 
     assertThat(read).contains("good");
   }
@@ -375,6 +376,7 @@ class JobCacheTest {
       try (AgentSynchronizer process =
           AgentSynchronizer.builder().store(directory).time(jobs.time).build()) {
         InternalAccess.admin(process)
+            .reports()
             .saveSurveys(
                 name -> saved.getOrDefault(name, new byte[0]),
                 (name, bytes) -> {

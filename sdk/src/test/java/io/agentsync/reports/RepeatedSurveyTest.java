@@ -3,7 +3,6 @@ package io.agentsync.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncStatus;
@@ -44,7 +43,7 @@ class RepeatedSurveyTest {
   }
 
   private StoreSurvey survey() {
-    return InternalAccess.admin(watching).survey();
+    return watching.survey();
   }
 
   @Test

@@ -80,14 +80,15 @@ class SavedSurveyTest {
   private StoreSurvey survey() {
     try (AgentSynchronizer next = watcher()) {
       InternalAccess.admin(next)
+          .reports()
           .saveSurveys(name -> saved.getOrDefault(name, new byte[0]), saved::put);
-      return InternalAccess.admin(next).survey();
+      return next.survey();
     }
   }
 
   private void assertSurveyIsRight() {
     try (AgentSynchronizer reader = watcher()) {
-      StoreSurvey all = InternalAccess.admin(reader).survey();
+      StoreSurvey all = reader.survey();
       assertThat(survey()).isEqualTo(all);
       assertThat(survey()).isEqualTo(all);
     }
@@ -133,7 +134,7 @@ class SavedSurveyTest {
         .filteredOn(point -> point.generation() > 1 || point.syncId().equals("new"))
         .extracting(SyncStatus::syncId)
         .containsExactly("new", "p1", "p2", "p4");
-    InternalAccess.admin(working).cleanup(CleanupOptions.COMPLETED);
+    working.cleanup(CleanupOptions.COMPLETED);
     assertSurveyIsRight();
   }
 
@@ -156,11 +157,10 @@ class SavedSurveyTest {
     try (AgentSynchronizer reader = watcher();
         AgentSynchronizer next = watcher()) {
       InternalAccess.admin(next)
+          .reports()
           .saveSurveys(name -> saved.getOrDefault(name, new byte[0]), saved::put);
-      assertThat(InternalAccess.admin(next).survey())
-          .isEqualTo(InternalAccess.admin(reader).survey());
-      assertThat(InternalAccess.admin(next).diagnoseAll())
-          .isEqualTo(InternalAccess.admin(reader).diagnoseAll());
+      assertThat(next.survey()).isEqualTo(reader.survey());
+      assertThat(next.diagnoseAll()).isEqualTo(reader.diagnoseAll());
     }
   }
 

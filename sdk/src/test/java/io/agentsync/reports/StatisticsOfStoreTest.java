@@ -3,7 +3,6 @@ package io.agentsync.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.ExpectedSpec;
@@ -63,8 +62,8 @@ class StatisticsOfStoreTest {
   @Test
   void aMissingStoreHasNoStatisticsAndIsNotCreated() {
     try (AgentSynchronizer none = AgentSynchronizer.open(directory.resolve("none"))) {
-      assertThat(InternalAccess.admin(none).statistics().total()).isZero();
-      assertThat(InternalAccess.admin(none).statistics().problems()).isEmpty();
+      assertThat(none.statistics().total()).isZero();
+      assertThat(none.statistics().problems()).isEmpty();
     }
     assertThat(directory.resolve("none")).doesNotExist();
   }
@@ -75,7 +74,7 @@ class StatisticsOfStoreTest {
     complete("p");
     sync.joinOrCreateSyncPoint("q", "a", AB, SOON).join();
     sync.createSyncPoint("r", AB);
-    SyncStatistics before = InternalAccess.admin(sync).statistics();
+    SyncStatistics before = sync.statistics();
     assertThat(before.in(SyncState.COMPLETED)).isEqualTo(2);
     assertThat(before.in(SyncState.ERROR)).isEqualTo(1);
     assertThat(before.in(SyncState.READY)).isEqualTo(1);
@@ -84,10 +83,9 @@ class StatisticsOfStoreTest {
     assertThat(before.store().journals()).isEqualTo(3);
     assertThat(before.store().removedJournals()).isZero();
 
-    InternalAccess.admin(sync)
-        .cleanup(
-            new CleanupOptions(Duration.ZERO, Set.of(SyncState.COMPLETED, SyncState.ERROR), false));
-    SyncStatistics after = InternalAccess.admin(sync).statistics();
+    sync.cleanup(
+        new CleanupOptions(Duration.ZERO, Set.of(SyncState.COMPLETED, SyncState.ERROR), false));
+    SyncStatistics after = sync.statistics();
     assertThat(after.byState()).isEqualTo(before.byState());
     assertThat(after.waits()).isEqualTo(before.waits());
     assertThat(after.stragglers()).isEqualTo(before.stragglers());
@@ -98,17 +96,17 @@ class StatisticsOfStoreTest {
     assertThat(after.problems()).isEmpty();
 
     complete("p");
-    assertThat(InternalAccess.admin(sync).statistics().in(SyncState.COMPLETED)).isEqualTo(3);
+    assertThat(sync.statistics().in(SyncState.COMPLETED)).isEqualTo(3);
   }
 
   @Test
   void j07_aClosedJournalThatIsNotArchivedYetCountsOnce() {
     write(Head.FIRST, arrival(), new Removed("x", 1, "a-1", true, at(9)));
-    assertThat(InternalAccess.admin(sync).statistics().in(SyncState.COMPLETED)).isEqualTo(1);
+    assertThat(sync.statistics().in(SyncState.COMPLETED)).isEqualTo(1);
 
     completeAlone();
-    assertThat(InternalAccess.admin(sync).statistics().in(SyncState.COMPLETED)).isEqualTo(2);
-    assertThat(InternalAccess.admin(sync).statistics().store().removedJournals()).isEqualTo(1);
+    assertThat(sync.statistics().in(SyncState.COMPLETED)).isEqualTo(2);
+    assertThat(sync.statistics().store().removedJournals()).isEqualTo(1);
   }
 
   @Test
@@ -118,7 +116,7 @@ class StatisticsOfStoreTest {
     Files.copy(
         directory.resolve("history/syncpoints/p/1.jsonl"), directory.resolve("syncpoints/p.jsonl"));
 
-    assertThat(InternalAccess.admin(sync).statistics().in(SyncState.COMPLETED)).isEqualTo(1);
+    assertThat(sync.statistics().in(SyncState.COMPLETED)).isEqualTo(1);
   }
 
   @Test
@@ -126,11 +124,11 @@ class StatisticsOfStoreTest {
     completeAlone();
     assertThat(sync.cleanupSyncPoint("p")).isTrue();
     write(Head.FIRST, arrival());
-    assertThat(InternalAccess.admin(sync).statistics().in(SyncState.COMPLETED)).isEqualTo(1);
+    assertThat(sync.statistics().in(SyncState.COMPLETED)).isEqualTo(1);
 
     completeAlone();
-    assertThat(InternalAccess.admin(sync).statistics().in(SyncState.COMPLETED)).isEqualTo(2);
-    assertThat(InternalAccess.admin(sync).statistics().store().removedJournals()).isEqualTo(2);
+    assertThat(sync.statistics().in(SyncState.COMPLETED)).isEqualTo(2);
+    assertThat(sync.statistics().store().removedJournals()).isEqualTo(2);
   }
 
   @Test
@@ -142,8 +140,8 @@ class StatisticsOfStoreTest {
       journal.append(Stream.of(Head.FIRST, arrival()).map(SyncRecordCodec::encode).toList());
     }
 
-    assertThat(InternalAccess.admin(sync).statistics().in(SyncState.COMPLETED)).isEqualTo(2);
-    assertThat(InternalAccess.admin(sync).statistics().store().journals()).isEqualTo(2);
+    assertThat(sync.statistics().in(SyncState.COMPLETED)).isEqualTo(2);
+    assertThat(sync.statistics().store().journals()).isEqualTo(2);
   }
 
   @Test
@@ -157,7 +155,7 @@ class StatisticsOfStoreTest {
         StandardOpenOption.APPEND);
     Files.createDirectories(directory.resolve("syncpoints/broken.jsonl"));
 
-    SyncStatistics all = InternalAccess.admin(sync).statistics();
+    SyncStatistics all = sync.statistics();
     assertThat(all.in(SyncState.COMPLETED)).isEqualTo(2);
     assertThat(all.problems())
         .extracting(problem -> directory.relativize(Path.of(problem.path())).toString())

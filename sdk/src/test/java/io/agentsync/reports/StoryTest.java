@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.model.Check;
 import io.agentsync.model.Check.Grade;
 import io.agentsync.model.Finding;
@@ -49,7 +48,7 @@ class StoryTest {
   void aGenerationIsExplainedRecordByRecord() {
     complete("p");
 
-    SyncStory story = InternalAccess.admin(sync).story("p");
+    SyncStory story = sync.story("p");
 
     assertThat(story.outcome()).contains(SyncOutcome.COMPLETED);
     assertThat(whats(story)).containsExactly("journal", "arrive", "arrive", "outcome", "ended");
@@ -66,7 +65,7 @@ class StoryTest {
     sync.cleanupSyncPoint("p");
     var _ = sync.joinOrCreateSyncPoint("p", "a", AB);
 
-    SyncStory story = InternalAccess.admin(sync).story("p");
+    SyncStory story = sync.story("p");
 
     assertThat(story.outcome()).isEmpty();
     assertThat(whats(story))
@@ -96,7 +95,7 @@ class StoryTest {
     Files.writeString(journal("p"), "\nno record\n", StandardOpenOption.APPEND);
     sync.forceCompleteSync("p", "because");
 
-    SyncStory story = InternalAccess.admin(sync).story("p");
+    SyncStory story = sync.story("p");
 
     assertThat(whats(story))
         .startsWith("journal", "arrive", "damaged", "force", "outcome")
@@ -117,7 +116,7 @@ class StoryTest {
     Files.delete(history.resolve("1.jsonl"));
     Files.createDirectory(history.resolve("1.jsonl"));
 
-    SyncStory story = InternalAccess.admin(sync).story("p");
+    SyncStory story = sync.story("p");
 
     assertThat(story.unreadable()).hasSize(1);
     assertThat(story.outcome()).contains(SyncOutcome.COMPLETED);
@@ -126,8 +125,7 @@ class StoryTest {
 
   @Test
   void aSyncPointThatNeverExistedIsUnknown() {
-    assertThatThrownBy(() -> InternalAccess.admin(sync).story("p"))
-        .isInstanceOf(UnknownSyncPointException.class);
+    assertThatThrownBy(() -> sync.story("p")).isInstanceOf(UnknownSyncPointException.class);
     assertThatThrownBy(() -> sync.diagnoseSyncIssues("p"))
         .isInstanceOf(UnknownSyncPointException.class);
   }
@@ -140,7 +138,7 @@ class StoryTest {
     open();
     List<Path> before = files();
 
-    List<Check> checks = InternalAccess.admin(sync).checkUp();
+    List<Check> checks = sync.checkUp();
 
     assertThat(checks)
         .extracting(Check::name)
@@ -170,7 +168,7 @@ class StoryTest {
     Files.writeString(journal("p"), "\nno record\n", StandardOpenOption.APPEND);
     Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxrwxrwx"));
 
-    List<Check> checks = InternalAccess.admin(sync).checkUp();
+    List<Check> checks = sync.checkUp();
 
     assertThat(found(checks, "journals").grade()).isEqualTo(Grade.PROBLEM);
     assertThat(found(checks, "journals").found()).contains("p.jsonl", "byte");

@@ -39,7 +39,8 @@ class LatestRunTest {
     run("j", 5);
     run("j", 3);
 
-    JobSummary job = InternalAccess.admin(jobs.outside()).jobs().since(Instant.MIN).jobs().get(0);
+    JobSummary job =
+        InternalAccess.admin(jobs.outside()).reports().jobs().since(Instant.MIN).jobs().get(0);
 
     assertThat(job.latestDuration(Instant.MAX)).hasSeconds(3);
     assertThat(job.duration(Instant.MAX)).isEqualTo(PAUSE.plusSeconds(8));
@@ -65,7 +66,7 @@ class LatestRunTest {
   }
 
   private JobStory story(String job) {
-    return InternalAccess.admin(jobs.outside()).jobs().read(Scope.ofJob(job));
+    return InternalAccess.admin(jobs.outside()).reports().jobs().read(Scope.ofJob(job));
   }
 
   private void run(String id, int seconds) throws InterruptedException {

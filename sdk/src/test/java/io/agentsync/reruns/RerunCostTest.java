@@ -161,9 +161,9 @@ class RerunCostTest {
         named("diagnose", it -> it.reports().diagnoseAll()),
         named("diagnose ID", it -> it.reports().diagnose("g")),
         named("registry", it -> it.reports().agents()),
-        named("jobs", it -> it.jobs().since(Instant.MIN)),
-        named("explain", it -> it.jobs().read(JOB)),
-        named("status", it -> it.jobs().status()));
+        named("jobs", it -> it.reports().jobs().since(Instant.MIN)),
+        named("explain", it -> it.reports().jobs().read(JOB)),
+        named("status", it -> it.reports().jobs().status()));
   }
 
   @Test
@@ -197,7 +197,7 @@ class RerunCostTest {
     Set<JournalName> former = runWithFormerWorkers();
     JournalName wanted = former.iterator().next();
 
-    InternalAccess.admin(counted(JOB)).jobs().read(JOB, wanted.id());
+    InternalAccess.admin(counted(JOB)).reports().jobs().read(JOB, wanted.id());
 
     assertThat(reads.journals()).filteredOn(former::contains).containsExactly(wanted);
   }
@@ -217,7 +217,8 @@ class RerunCostTest {
     AgentSynchronizer process = jobs.outside();
     fanOut(process, IntStream.range(100, 200).boxed().toList());
     fanOut(process, 0);
-    Set<String> former = InternalAccess.admin(jobs.in("j")).stage("g").orElseThrow().former();
+    Set<String> former =
+        InternalAccess.admin(jobs.in("j")).reports().stage("g").orElseThrow().former();
     assertThat(former).hasSize(100);
     // The version of a file that has just been written proves nothing.
     try (Stream<Path> files = Files.walk(directory)) {

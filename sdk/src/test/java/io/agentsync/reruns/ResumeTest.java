@@ -52,7 +52,7 @@ class ResumeTest extends SyncJobTestBase {
   }
 
   private JobOutcome outcome() {
-    return InternalAccess.admin(sync).jobs().since(Instant.EPOCH).jobs().get(0).outcome();
+    return InternalAccess.admin(sync).reports().jobs().since(Instant.EPOCH).jobs().get(0).outcome();
   }
 
   @Test
@@ -114,7 +114,7 @@ class ResumeTest extends SyncJobTestBase {
   @Test
   void job10_aGatherThatAnOperatorHasAbortedStaysFailed() {
     job.synchronizer().gathers().deliver("g", "a", "result");
-    InternalAccess.admin(job.synchronizer()).repair("g", new SyncRepair.Abort(Optional.empty()));
+    job.synchronizer().repair("g", new SyncRepair.Abort(Optional.empty()));
 
     assertThatThrownBy(() -> program(ABC, this::echo)).isInstanceOf(GatherFailedException.class);
     assertThat(ran).isEmpty();

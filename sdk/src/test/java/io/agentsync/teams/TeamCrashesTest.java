@@ -207,7 +207,7 @@ class TeamCrashesTest {
     Instant heartbeat = killBob();
     restartBob();
 
-    JobStory story = InternalAccess.admin(team.operator).jobs().read(Scope.ofJob("j"));
+    JobStory story = InternalAccess.admin(team.operator).reports().jobs().read(Scope.ofJob("j"));
 
     assertThat(story.agents().stream().flatMap(it -> it.faults().stream()))
         .map(JobStory.Fault::at)

@@ -161,8 +161,9 @@ class TeamWaitTest {
 
     assertThat(
             reports
-                .health()
-                .vanishedSince(began, reports.diagnoseAll().points(), new ArrayList<>()))
+                .checkResult(HealthCheck.usual(began), reports.diagnoseAll(), List.of())
+                .vanished()
+                .apply(began, new ArrayList<>()))
         .hasSize(1);
   }
 

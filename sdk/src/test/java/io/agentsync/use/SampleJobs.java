@@ -181,7 +181,7 @@ final class SampleJobs {
             "%s: %s, cleaned up %s, from %s to %s"
                 .formatted(
                     job.id(), job.outcome().name(), job.cleanedUp(), job.started(), job.ended()));
-        describe(InternalAccess.admin(sync).jobs().read(Scope.ofJob(job.id())), facts);
+        describe(InternalAccess.admin(sync).reports().jobs().read(Scope.ofJob(job.id())), facts);
       }
     }
     facts.add("problems: " + problems(sync));
@@ -279,7 +279,7 @@ final class SampleJobs {
   }
 
   private static List<JobSummary> jobs(AgentSynchronizer sync) {
-    return InternalAccess.admin(sync).jobs().since(Instant.EPOCH).jobs().stream()
+    return InternalAccess.admin(sync).reports().jobs().since(Instant.EPOCH).jobs().stream()
         .sorted(Comparator.comparing(JobSummary::id))
         .toList();
   }

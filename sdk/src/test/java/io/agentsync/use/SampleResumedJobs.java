@@ -206,7 +206,8 @@ final class SampleResumedJobs {
       resume(sync, id);
       facts.add("%s called: %s".formatted(id, calls.stream().sorted().toList()));
       calls.clear();
-      for (JobSummary job : InternalAccess.admin(sync).jobs().since(Instant.EPOCH).jobs()) {
+      for (JobSummary job :
+          InternalAccess.admin(sync).reports().jobs().since(Instant.EPOCH).jobs()) {
         if (job.id().equals(id)) {
           facts.add("%s is %s".formatted(id, job.outcome().name()));
         }

@@ -2,8 +2,7 @@ package io.agentsync.spring;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.InternalAccess;
-import io.agentsync.admin.HealthReports;
-import io.agentsync.admin.HealthReports.Details;
+import io.agentsync.admin.ServiceHealth;
 import io.agentsync.admin.StoreAdmin;
 import io.agentsync.model.text.Scope;
 import io.agentsync.spring.BackgroundRead.End;
@@ -32,7 +31,7 @@ final class SharedReading implements AutoCloseable {
    *
    * @param age how long ago the survey ended
    */
-  record Surveyed(Details found, Duration age) implements State {}
+  record Surveyed(ServiceHealth found, Duration age) implements State {}
 
   /** Why there is no result. */
   record Unavailable(String error) implements State {}
@@ -45,7 +44,10 @@ final class SharedReading implements AutoCloseable {
   private final LongSupplier nanos;
 
   SharedReading(
-      Runnable smallRead, Supplier<Details> survey, ExecutorService threads, LongSupplier nanos) {
+      Runnable smallRead,
+      Supplier<ServiceHealth> survey,
+      ExecutorService threads,
+      LongSupplier nanos) {
     this.reachability = new ReachabilityCheck(smallRead, threads, nanos);
     this.surveys = new SurveySchedule(survey, threads, nanos);
     this.threads = threads;
@@ -63,8 +65,8 @@ final class SharedReading implements AutoCloseable {
             .inheritInheritableThreadLocals(false)
             .factory();
     return new SharedReading(
-        () -> HealthReports.requireReachable(wholeStore),
-        () -> HealthReports.details(wholeStore, forgetAfter),
+        () -> ServiceHealth.requireReachable(wholeStore),
+        () -> ServiceHealth.read(wholeStore, forgetAfter),
         Executors.newCachedThreadPool(threads),
         System::nanoTime);
   }
@@ -99,11 +101,11 @@ final class SharedReading implements AutoCloseable {
   }
 
   private @Nullable State shown() {
-    End<Details> end = surveys.shown();
+    End<ServiceHealth> end = surveys.shown();
     if (end == null) {
       return null;
     }
-    Details found = end.value();
+    ServiceHealth found = end.value();
     return found == null
         ? new Unavailable(String.valueOf(end.error()))
         : new Surveyed(found, Duration.ofNanos(nanos.getAsLong() - end.at()));

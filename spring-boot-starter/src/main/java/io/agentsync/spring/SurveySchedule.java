@@ -1,6 +1,6 @@
 package io.agentsync.spring;
 
-import io.agentsync.admin.HealthReports.Details;
+import io.agentsync.admin.ServiceHealth;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.spring.BackgroundRead.End;
 import java.time.Duration;
@@ -30,15 +30,15 @@ final class SurveySchedule {
 
   private static final Logger LOG = LoggerFactory.getLogger(SurveySchedule.class);
 
-  private final Supplier<Details> survey;
+  private final Supplier<ServiceHealth> survey;
   private final Executor threads;
   private final LongSupplier nanos;
-  private @Nullable BackgroundRead<Details> running;
-  private @Nullable End<Details> shown;
+  private @Nullable BackgroundRead<ServiceHealth> running;
+  private @Nullable End<ServiceHealth> shown;
   private boolean lastFailed;
   private long dueAt;
 
-  SurveySchedule(Supplier<Details> survey, Executor threads, LongSupplier nanos) {
+  SurveySchedule(Supplier<ServiceHealth> survey, Executor threads, LongSupplier nanos) {
     this.survey = survey;
     this.threads = threads;
     this.nanos = nanos;
@@ -46,14 +46,14 @@ final class SurveySchedule {
   }
 
   /** Returns the survey to show, or null until the first one has ended. */
-  synchronized @Nullable End<Details> shown() {
+  synchronized @Nullable End<ServiceHealth> shown() {
     collect();
     return shown;
   }
 
   /** Starts a survey if one is due. Only if there is none to show yet, it waits for the end. */
   void refresh(Duration maxWait) throws InterruptedException {
-    BackgroundRead<Details> first;
+    BackgroundRead<ServiceHealth> first;
     synchronized (this) {
       collect();
       if (running == null && nanos.getAsLong() - dueAt >= 0) {
@@ -75,7 +75,7 @@ final class SurveySchedule {
   }
 
   private void collect() {
-    End<Details> end = running == null ? null : running.end();
+    End<ServiceHealth> end = running == null ? null : running.end();
     if (end == null) {
       return;
     }

@@ -1,6 +1,6 @@
 package io.agentsync.spring;
 
-import io.agentsync.admin.HealthReports.Details;
+import io.agentsync.admin.ServiceHealth;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreSurvey;
 import java.time.Duration;
@@ -54,10 +54,10 @@ final class ScriptedReads extends AbstractExecutorService {
   }
 
   /** Returns a result whose only cause is the number of the survey. */
-  private Details survey() {
+  private ServiceHealth survey() {
     surveys++;
     duringSurvey.run();
-    return new Details(
+    return new ServiceHealth(
         List.of("survey " + surveys),
         List.of(),
         new StoreSurvey(Optional.empty(), List.of(), List.of(), List.of(), List.of()));

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.InternalAccess;
-import io.agentsync.admin.HealthReports;
+import io.agentsync.admin.ServiceHealth;
 import io.agentsync.model.StoreException;
 import io.agentsync.spring.SharedReading.Surveyed;
 import io.agentsync.spring.SharedReading.Unavailable;
@@ -111,10 +111,10 @@ class SharedReadingTest {
   void theSmallReadNoticesThatADirectoryCannotBeRead(@TempDir Path directory) throws IOException {
     Path location = directory.resolve("store");
     try (AgentSynchronizer sync = AgentSynchronizer.open(location.toString())) {
-      HealthReports.requireReachable(InternalAccess.admin(sync));
+      ServiceHealth.requireReachable(InternalAccess.admin(sync));
       Files.createSymbolicLink(location, location);
 
-      assertThatThrownBy(() -> HealthReports.requireReachable(InternalAccess.admin(sync)))
+      assertThatThrownBy(() -> ServiceHealth.requireReachable(InternalAccess.admin(sync)))
           .isInstanceOf(StoreException.class);
     }
   }

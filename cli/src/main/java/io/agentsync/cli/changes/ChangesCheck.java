@@ -110,7 +110,7 @@ public final class ChangesCheck {
     List<Problem> unreadable = new ArrayList<>(report.unreadable());
     unreadable.addAll(report.roster().problems());
     new EmptyReport(call, synchronizer).requireStore(report);
-    CheckResult check = pass.health().checkResult(health, report, unreadable);
+    CheckResult check = pass.checkResult(health, report, unreadable);
     MailLines lines = new MailLines(check);
     Tracker tracker = new Tracker(saved.apply(report.problems()), Pace.CRON, health.now());
     Changes changes = tracker.compare(check, lines::words);

@@ -130,6 +130,7 @@ final class CleanupCommand extends Subcommand<ExitCode> {
       call.store().requireJob(synchronizer);
       CleanupResult result =
           call.admin()
+              .maintenance()
               .cleanup(
                   options, uncollectedOlderThan, olderThan.orElse(UnusedDeclaration.LISTED_AFTER));
       CleanupReport cleanup = result.report();

@@ -57,7 +57,7 @@ final class CompletionCommand extends Subcommand<ExitCode> {
       return ExitCode.DONE;
     }
     try (AgentSynchronizer synchronizer = call.store().open()) {
-      for (String id : call.admin().syncPointIds()) {
+      for (String id : call.admin().reports().syncPointIds()) {
         call.answers().write(id + "\n");
       }
       return ExitCode.DONE;

@@ -112,7 +112,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
       diagnosis = call.forPeople() && !call.verbose() ? Grouping.events(diagnosis) : diagnosis;
       ProgressMark progress =
           new ProgressReader(call.admin().reports(), call.now()).ofDiagnoses(List.of(diagnosis));
-      Optional<String> obstacle = call.admin().writeObstacle();
+      Optional<String> obstacle = call.admin().reports().writeObstacle();
       DiagnosisReport report =
           new DiagnosisReport(
               synchronizer.location(),
@@ -121,7 +121,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
               progress,
               call.verbose(),
               obstacle,
-              call.admin().verdictOn(diagnosis, obstacle),
+              call.admin().reports().verdictOn(diagnosis, obstacle),
               call.forPeople() && mayLackMembers(diagnosis)
                   ? call.admin().reports().report().quietTeams()
                   : List.of());
@@ -258,6 +258,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
     return found.point().gather().isEmpty() || point.open() || found.point().missing().isEmpty()
         ? found
         : call.admin()
+            .reports()
             .explain(point.syncId(), point.generation())
             .map(WaitDiagnosis::point)
             .map(it ->

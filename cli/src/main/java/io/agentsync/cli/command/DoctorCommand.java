@@ -55,6 +55,7 @@ final class DoctorCommand extends Subcommand<ExitCode> {
         call.answers()
             .write(
                 call.admin()
+                    .maintenance()
                     .setupScript()
                     .orElseThrow(() ->
                         new InvalidRequestException(
@@ -72,7 +73,7 @@ final class DoctorCommand extends Subcommand<ExitCode> {
 
   private List<Check> checks(StoreAdmin admin) {
     ClientCheckup clients = new ClientCheckup(call.directory().toAbsolutePath(), call::variable);
-    return Stream.of(admin.checkUp(), List.of(sampling(admin)), clients.checks())
+    return Stream.of(admin.maintenance().checkUp(), List.of(sampling(admin)), clients.checks())
         .flatMap(List::stream)
         .toList();
   }
@@ -95,7 +96,7 @@ final class DoctorCommand extends Subcommand<ExitCode> {
       call.store().requireStore(synchronizer);
     } catch (CommandException | StoreException e) {
       CheckupReport report =
-          new CheckupReport(synchronizer.location(), call.admin().checkUpPlace());
+          new CheckupReport(synchronizer.location(), call.admin().maintenance().checkUpPlace());
       if (!report.fit()) {
         call.answers().print(report);
       }

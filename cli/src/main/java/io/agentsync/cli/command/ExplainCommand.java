@@ -108,7 +108,7 @@ final class ExplainCommand extends Subcommand<ExitCode> {
       Story all =
           call.store().ask(synchronizer, syncId, () -> call.admin().reports().story(syncId));
       Optional<FanOutStage> stage =
-          call.scope().isJob() ? call.admin().stage(syncId) : Optional.empty();
+          call.scope().isJob() ? call.admin().reports().stage(syncId) : Optional.empty();
       StoryReport report =
           new StoryReport(
               synchronizer.location(),
@@ -124,12 +124,12 @@ final class ExplainCommand extends Subcommand<ExitCode> {
 
   private ExitCode job() {
     try (AgentSynchronizer synchronizer = call.store().openForReport()) {
-      if (call.format() == Format.HTML && !call.admin().jobs().exists(call.scope())) {
+      if (call.format() == Format.HTML && !call.admin().reports().jobs().exists(call.scope())) {
         // A script whose run has not begun gets an empty page.
         return page();
       }
       call.store().requireKnown(synchronizer);
-      JobStory story = call.admin().jobs().read(call.scope());
+      JobStory story = call.admin().reports().jobs().read(call.scope());
       if (call.format() == Format.HTML) {
         call.answers().write(new WaterfallPage(story).text(resource("waterfall.css")));
         return call.messages().printProblems(story.problems());
@@ -138,7 +138,7 @@ final class ExplainCommand extends Subcommand<ExitCode> {
       if (agent.isPresent()) {
         String name = new TypedAgent(story, agent.get()).find(call.forPeople()).name();
         if (new StoryWords(story).names().isFormerWorker(story.scope(), name)) {
-          story = call.admin().jobs().read(call.scope(), name);
+          story = call.admin().reports().jobs().read(call.scope(), name);
         }
         only = Optional.of(new TypedAgent(story, name).find(false));
       }
@@ -159,7 +159,8 @@ final class ExplainCommand extends Subcommand<ExitCode> {
     }
     try (AgentSynchronizer synchronizer = call.store().openForReport()) {
       Optional<String> syncId = id.map(GenerationId::syncId);
-      syncId.ifPresent(one -> call.store().ask(synchronizer, one, () -> call.admin().story(one)));
+      syncId.ifPresent(
+          one -> call.store().ask(synchronizer, one, () -> call.admin().reports().story(one)));
       Reports reports = call.admin().reports().inOnePass();
       WaitHistory timeline = reports.timeline(syncId);
       StoreReport survey =

@@ -75,7 +75,7 @@ final class JobsCommand extends Subcommand<ExitCode> {
           named || since.isPresent() ? since : Optional.of(Duration.ofDays(1));
       Optional<Instant> from = asked.flatMap(it -> DurationConverter.startOf(it, now));
       Optional<Duration> period = from.isPresent() ? asked : Optional.empty();
-      JobList found = call.admin().jobs().since(from.orElse(Instant.MIN));
+      JobList found = call.admin().reports().jobs().since(from.orElse(Instant.MIN));
       JobList list = outcomes.isEmpty() ? found : found.only(outcomes);
       boolean summarize = !all && outcomes.isEmpty() && !named;
       call.answers()

@@ -142,6 +142,7 @@ abstract class RepairCommand extends Subcommand<ExitCode> {
       List<String> workers =
           call.scope().isJob()
               ? call.admin()
+                  .reports()
                   .stage(id.syncId())
                   .map(it -> it.labels().matching(agent))
                   .orElse(List.of())

@@ -354,7 +354,7 @@ final class StatsCommand extends Subcommand<Object> {
 
   /** Reads the roles of the agents that the statistics name. */
   static AgentRoles roles(Invocation call, SyncStatistics statistics) {
-    return new AgentRoles(call.admin().roles(AgentRoles.namedIn(statistics)));
+    return new AgentRoles(call.admin().reports().roles(AgentRoles.namedIn(statistics)));
   }
 
   /** Counts everything in the store, or what has ended within a period. */
@@ -382,7 +382,7 @@ final class StatsCommand extends Subcommand<Object> {
         history,
         agents,
         call.forPeople()
-            ? new AgentRoles(call.admin().roles(AgentRoles.namedIn(history)))
+            ? new AgentRoles(call.admin().reports().roles(AgentRoles.namedIn(history)))
             : AgentRoles.NONE,
         call.format() == Format.PROMETHEUS
             ? new ProgressReader(reports, call.now()).ofAgents(agents.agents())
@@ -392,9 +392,7 @@ final class StatsCommand extends Subcommand<Object> {
         found,
         checks,
         points,
-        call.forPeople() && !(checks && call.quiet())
-            ? jobs(call, reports, history, from)
-            : List.of(),
+        call.forPeople() && !(checks && call.quiet()) ? jobs(reports, history, from) : List.of(),
         // The teams of finished jobs are too many to read.
         reports.crashes(
             Team.among(points).stream()
@@ -405,14 +403,11 @@ final class StatsCommand extends Subcommand<Object> {
         call.verbose());
   }
 
-  private static List<JobSummary> jobs(
-      Invocation call, Reports pass, WaitHistory history, Instant from) {
+  private static List<JobSummary> jobs(Reports pass, WaitHistory history, Instant from) {
     // A job may have ended in a period in which none of its waits has.
     return from.equals(Instant.MIN)
             && history.byWait().keySet().stream().noneMatch(it -> it.scope().isJob())
         ? List.of()
-        : call.admin().jobs(pass).since(from).jobs().stream()
-            .filter(it -> it.scope().isJob())
-            .toList();
+        : pass.jobs().since(from).jobs().stream().filter(it -> it.scope().isJob()).toList();
   }
 }

@@ -17,7 +17,7 @@ public final class AbbreviatedId {
       return typed;
     }
     Set<String> ids =
-        call.admin().survey().syncPoints().stream()
+        call.admin().reports().survey().toStoreSurvey().syncPoints().stream()
             .map(SyncStatus::syncId)
             .collect(Collectors.toSet());
     List<String> fitting = ids.stream().filter(id -> TextWidth.shortens(typed, id)).toList();

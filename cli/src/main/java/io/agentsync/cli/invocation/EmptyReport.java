@@ -17,7 +17,7 @@ public record EmptyReport(Invocation call, AgentSynchronizer synchronizer) {
   /** Returns a note if the user named a run that is neither in the store nor in its history. */
   public Optional<String> unknownRun() {
     Scope scope = call.scope();
-    return scope.run().isPresent() && !call.admin().jobs().exists(scope)
+    return scope.run().isPresent() && !call.admin().reports().jobs().exists(scope)
         ? Optional.of(new TypedRun(call, synchronizer, scope).unknown())
         : Optional.empty();
   }
@@ -42,7 +42,7 @@ public record EmptyReport(Invocation call, AgentSynchronizer synchronizer) {
 
   public CharSequence noSyncPoints() {
     Scope scope = call.scope();
-    if (scope.run().isPresent() && call.admin().jobs().hasArchivedWaits(scope)) {
+    if (scope.run().isPresent() && call.admin().reports().jobs().hasArchivedWaits(scope)) {
       return Text.format(
           "This %s has been cleaned up. To see its history, run `%s`",
           scope.noun(), call.command(scope, "explain"));

@@ -100,7 +100,7 @@ public final class StoreAccess {
           await(
               () ->
                   !InternalAccess.admin(probe).locationExists()
-                      || InternalAccess.admin(probe).jobs().exists(call.scope()),
+                      || InternalAccess.admin(probe).reports().jobs().exists(call.scope()),
               Collections.min(List.of(UNTIL_JOB, limit.minus(waited)))));
     }
   }
@@ -124,8 +124,8 @@ public final class StoreAccess {
 
   private AgentSynchronizer withCache(AgentSynchronizer synchronizer) {
     SurveyCache.of(console.environment())
-        .ifPresent(
-            cache -> InternalAccess.admin(synchronizer).saveSurveys(cache::read, cache::replace));
+        .ifPresent(cache ->
+            InternalAccess.admin(synchronizer).reports().saveSurveys(cache::read, cache::replace));
     return synchronizer;
   }
 
@@ -173,7 +173,7 @@ public final class StoreAccess {
 
   /** Fails unless the job or run that the user named is in the store or its history. */
   public void requireKnown(AgentSynchronizer synchronizer) {
-    if (!InternalAccess.admin(synchronizer).jobs().exists(call.scope())) {
+    if (!InternalAccess.admin(synchronizer).reports().jobs().exists(call.scope())) {
       throw new CommandException(
           ExitCode.UNKNOWN, new TypedRun(call, synchronizer, call.scope()).unknown());
     }
@@ -279,7 +279,7 @@ public final class StoreAccess {
     AgentSynchronizer synchronizer = builder.build();
     StoreAdmin admin = InternalAccess.admin(synchronizer);
     InternalAccess.actAsTool(synchronizer);
-    admin.reportInParallel();
+    admin.reports().reportInParallel();
     // In a pipe, the next program may be using the terminal, as less does.
     if (console.errIsTerminal() && console.outIsTerminal() && !options.quiet) {
       call.answers().columns().ifPresent(console.progress()::fitInto);

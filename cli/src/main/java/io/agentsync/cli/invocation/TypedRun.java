@@ -23,7 +23,7 @@ record TypedRun(Invocation call, AgentSynchronizer synchronizer, Scope typed) {
   }
 
   private List<Scope> matching() {
-    return call.admin().jobs().matching(typed);
+    return call.admin().reports().jobs().matching(typed);
   }
 
   /** Says which job or run a report is about instead. */
@@ -51,7 +51,7 @@ record TypedRun(Invocation call, AgentSynchronizer synchronizer, Scope typed) {
           : "%s, but there is a %s; did you mean%s?"
               .formatted(start, meant.noun(), ScopeOption.of(meant));
     }
-    List<String> near = call.admin().jobs().similarTo(typed);
+    List<String> near = call.admin().reports().jobs().similarTo(typed);
     if (!near.isEmpty()) {
       return start + NearNames.question(near);
     }

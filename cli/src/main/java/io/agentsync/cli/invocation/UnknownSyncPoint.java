@@ -30,10 +30,10 @@ record UnknownSyncPoint(Invocation call, AgentSynchronizer synchronizer, String 
       return "no sync point named \"%s\" %s%s"
           .formatted(syncId, here(), elsewhere(elsewhere.stream().map(WaitStatus::scope).toList()));
     }
-    if (call.scope().isJob() && !call.admin().jobs().exists(call.scope())) {
+    if (call.scope().isJob() && !call.admin().reports().jobs().exists(call.scope())) {
       return new TypedRun(call, synchronizer, call.scope()).unknown();
     }
-    StoreSurvey survey = call.admin().survey();
+    StoreSurvey survey = call.admin().reports().survey().toStoreSurvey();
     call.messages().printProblems(survey.problems());
     List<String> near = near(survey.syncPoints().stream().map(SyncStatus::syncId));
     if (near.isEmpty()) {

@@ -87,8 +87,7 @@ public final class StorePoller {
       ProgressMark progress =
           new ProgressReader(reports, now)
               .ofAgents(agents, notes.activities(), found.whereabouts());
-      notifier.ifPresent(
-          it -> it.check(reports.health().checkResult(check, report, report.hidden())));
+      notifier.ifPresent(it -> it.check(reports.checkResult(check, report, report.hidden())));
       boolean isEmpty = report.points().isEmpty() && agents.isEmpty();
       return new PollResult.Snapshot(
           now,

@@ -47,7 +47,7 @@ class ExecExitTest {
       assertThat(exec.inputReader().readLine()).isEqualTo("started");
       exec.getOutputStream().close();
       while (exec.isAlive()) {
-        InternalAccess.admin(sync).agents().agents().stream()
+        InternalAccess.admin(sync).reports().registry().agents().stream()
             .map(AgentInfo::liveness)
             .forEach(seen::add);
       }

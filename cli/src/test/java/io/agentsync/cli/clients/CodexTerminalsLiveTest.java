@@ -3,7 +3,6 @@ package io.agentsync.cli.clients;
 import static io.agentsync.cli.clients.RealClient.CODEX;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.InternalAccess;
 import io.agentsync.cli.clients.ScriptedModel.Job;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
@@ -57,8 +56,7 @@ class CodexTerminalsLiveTest {
   void aConversationWhoseWindowWasClosedDuringMeetEndsAsAdvised() {
     Terminal closed = project.open(CODEX, "api");
     closed.begin(CODEX.meet("p", "api", "web", 900));
-    project.await(
-        "api waits", () -> InternalAccess.admin(project.store()).syncPointIds().contains("p"));
+    project.await("api waits", () -> project.store().syncPointIds().contains("p"));
     project.shell("tmux kill-session -t " + closed.name());
     String id = project.agent("api").orElseThrow().metadata().get(AgentInfo.CONVERSATION);
 

@@ -233,14 +233,13 @@ class NoFalseAlarmsTest {
   /** Spares sync points that have just ended, so that the large journal lives to rotate. */
   private static void cleanUp(AgentSynchronizer sync, Random random) throws InterruptedException {
     Duration age = Duration.ofMillis(random.nextInt(10) == 0 ? 0 : 500);
-    InternalAccess.admin(sync)
-        .cleanup(
-            new CleanupOptions(
-                age,
-                Set.of(SyncState.COMPLETED),
-                Optional.of(age),
-                Optional.of(Duration.ofSeconds(10)),
-                false));
+    sync.cleanup(
+        new CleanupOptions(
+            age,
+            Set.of(SyncState.COMPLETED),
+            Optional.of(age),
+            Optional.of(Duration.ofSeconds(10)),
+            false));
     Thread.sleep(random.nextInt(1_000));
   }
 

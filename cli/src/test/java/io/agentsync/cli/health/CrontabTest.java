@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.cli.testing.Checkout;
 import io.agentsync.cli.testing.Page;
 import io.agentsync.cli.testing.TestHome;
@@ -64,8 +63,7 @@ class CrontabTest {
       points.completed("fresh");
       points.waiting("open");
       assertThat(mails()).isEmpty();
-      assertThat(InternalAccess.admin(points.synchronizer()).syncPointIds())
-          .containsExactly("fresh", "open");
+      assertThat(points.synchronizer().syncPointIds()).containsExactly("fresh", "open");
     }
   }
 

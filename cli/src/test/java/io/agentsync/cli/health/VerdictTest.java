@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
-import io.agentsync.admin.HealthReports;
+import io.agentsync.admin.ServiceHealth;
 import io.agentsync.cli.live.PolledMonitor;
 import io.agentsync.cli.testing.AnswerSchema;
 import io.agentsync.cli.testing.Tool;
@@ -216,8 +216,7 @@ class VerdictTest {
   void theDetailsOfAServiceShowTheSameProblems() throws Exception {
     play("indexer starts; indexer deadlocks; cleaner starts; cleaner dies", Duration.ofMinutes(1));
 
-    assertThat(
-            HealthReports.details(InternalAccess.admin(site.operator), Duration.ofDays(1)).causes())
+    assertThat(ServiceHealth.read(InternalAccess.admin(site.operator), Duration.ofDays(1)).causes())
         .map(it -> it.split(":", -1)[0])
         .containsExactlyInAnyOrder("agent indexer", "agent cleaner");
   }

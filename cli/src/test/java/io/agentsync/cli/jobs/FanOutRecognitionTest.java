@@ -43,7 +43,7 @@ class FanOutRecognitionTest {
   private boolean isFanOut() {
     try (AgentSynchronizer sync = AgentSynchronizer.open(store.toString());
         SyncJob job = sync.job("j")) {
-      return InternalAccess.admin(job.synchronizer()).stage("review").isPresent();
+      return InternalAccess.admin(job.synchronizer()).reports().stage("review").isPresent();
     }
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.InternalAccess;
 import io.agentsync.admin.HealthCheck;
-import io.agentsync.admin.HealthReports;
+import io.agentsync.admin.ServiceHealth;
 import io.agentsync.cli.testing.Page;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.text.Scope;
@@ -275,7 +275,7 @@ class JobEndingsTest {
 
   private String spring(EndingRow row, JobScript script, String when) {
     var details =
-        HealthReports.details(InternalAccess.admin(script.service()), HealthCheck.FORGET_AFTER);
+        ServiceHealth.read(InternalAccess.admin(script.service()), HealthCheck.FORGET_AFTER);
     List<String> kinds = new ArrayList<>();
     details.causes().forEach(any -> kinds.add("cause"));
     details.failures().forEach(any -> kinds.add("failure"));

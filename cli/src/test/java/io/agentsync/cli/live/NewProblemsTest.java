@@ -51,7 +51,7 @@ class NewProblemsTest {
     Reports reports = InternalAccess.admin(store).reports().inOnePass();
     HealthCheck check = HealthCheck.usual(now);
     StoreReport found = reports.report(check);
-    return problems.check(reports.health().checkResult(check, found, found.hidden()));
+    return problems.check(reports.checkResult(check, found, found.hidden()));
   }
 
   private void fail(Scope job, String agent) {

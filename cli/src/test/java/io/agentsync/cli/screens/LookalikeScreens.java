@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.InternalAccess;
-import io.agentsync.admin.HealthReports;
 import io.agentsync.admin.Reports;
+import io.agentsync.admin.ServiceHealth;
 import io.agentsync.cli.monitor.MonitorState;
 import io.agentsync.cli.monitor.MonitorView;
 import io.agentsync.cli.monitor.PollResult;
@@ -270,8 +270,7 @@ final class LookalikeScreens {
   }
 
   private void addHealth(AgentSynchronizer observer) {
-    HealthReports.Details details =
-        HealthReports.details(InternalAccess.admin(observer), Duration.ofDays(1));
+    ServiceHealth details = ServiceHealth.read(InternalAccess.admin(observer), Duration.ofDays(1));
     add("the health's causes", String.join("\n", details.causes()));
     add("the health's failures", String.join("\n", details.failures()));
   }

@@ -51,7 +51,7 @@ class NarrowScreensTest {
       waitAt("release-notes-are-final", agent, agents, "editor");
     }
     // The registry shows a wait only after the agent's next heartbeat.
-    while (InternalAccess.admin(points.synchronizer()).agents().agents().stream()
+    while (InternalAccess.admin(points.synchronizer()).reports().registry().agents().stream()
         .anyMatch(agent -> agent.waitingAt().isEmpty())) {
       Thread.sleep(20);
     }

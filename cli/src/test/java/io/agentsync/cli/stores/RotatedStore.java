@@ -233,7 +233,10 @@ final class RotatedStore implements AutoCloseable {
     call(
         "repair",
         () ->
-            InternalAccess.admin(sync).repair("fails", 4, new SyncRepair.Force(Optional.empty())));
+            InternalAccess.admin(sync)
+                .reports()
+                .repair("fails", 4, new SyncRepair.Force(Optional.empty()))
+                .report());
     run("withdraw open#5 --agent a --json");
     run("arrive done --agent a --with b --after 2 --json");
     run("heartbeat a");

@@ -1,7 +1,7 @@
 package io.agentsync.cli.testing;
 
 import io.agentsync.admin.HealthCheck;
-import io.agentsync.admin.HealthReports;
+import io.agentsync.admin.ServiceHealth;
 import io.agentsync.admin.StoreAdmin;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -33,7 +33,7 @@ public final class ProblemCounts {
         "metrics",
         sum("(?m)^agent_sync_problems\\{.* (\\d+)$", tool.run("stats", "-o", "prometheus").out()));
     counts.put("monitor", sum(SUMMARY, tool.run("monitor", "--count=1").out()));
-    HealthReports.Details spring = HealthReports.details(service, HealthCheck.FORGET_AFTER);
+    ServiceHealth spring = ServiceHealth.read(service, HealthCheck.FORGET_AFTER);
     counts.put("Spring", (long) spring.causes().size() + spring.failures().size());
     counts.put("HTML", sum("<b>(\\d+)</b>problem", tool.run("explain", "-o", "html").out()));
     return counts;

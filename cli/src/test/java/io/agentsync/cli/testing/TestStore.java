@@ -3,7 +3,6 @@ package io.agentsync.cli.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.model.SyncResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +41,7 @@ public final class TestStore implements AutoCloseable {
   public void awaitArrival(String id, String agent) {
     long maxWait = System.nanoTime() + Duration.ofSeconds(30).toNanos();
     long pauseMillis = 1;
-    while (InternalAccess.admin(synchronizer).survey().syncPoints().stream()
+    while (synchronizer.survey().syncPoints().stream()
         .noneMatch(point -> point.syncId().equals(id) && point.arrived().contains(agent))) {
       if (System.nanoTime() > maxWait) {
         throw new AssertionError(agent + " has not arrived at " + id + " in 30 s");

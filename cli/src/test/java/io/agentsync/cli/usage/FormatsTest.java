@@ -2,7 +2,6 @@ package io.agentsync.cli.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.InternalAccess;
 import io.agentsync.cli.invocation.Format;
 import io.agentsync.cli.testing.Modes;
 import io.agentsync.cli.testing.Page;
@@ -56,7 +55,7 @@ class FormatsTest {
       assertThat(ran.out()).isEmpty();
       assertThat(ran.err().lines()).hasSize(1);
       assertThat(ran.err()).contains(says);
-      assertThat(InternalAccess.admin(points.synchronizer()).syncPointIds()).containsExactly("p");
+      assertThat(points.synchronizer().syncPointIds()).containsExactly("p");
     }
   }
 

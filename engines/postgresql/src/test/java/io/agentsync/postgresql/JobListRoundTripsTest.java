@@ -79,7 +79,7 @@ class JobListRoundTripsTest {
           job.arrive("draft", "lead", Set.of("lead", "writer"), hour);
         });
 
-    JobList list = InternalAccess.admin(store.far()).jobs().since(Instant.EPOCH);
+    JobList list = InternalAccess.admin(store.far()).reports().jobs().since(Instant.EPOCH);
 
     assertThat(store.link.roundTrips())
         .as("round trips, including those for connecting")

@@ -81,7 +81,7 @@ class PasswordLoginTest {
     try (AgentSynchronizer sync = AgentSynchronizer.open(url)) {
       assertThat(meets(sync)).isTrue();
       assertThat(sync.location()).isEqualTo(location);
-      assertThat(InternalAccess.admin(sync).checkUp().toString()).doesNotContain("hunter2");
+      assertThat(sync.checkUp().toString()).doesNotContain("hunter2");
     }
   }
 

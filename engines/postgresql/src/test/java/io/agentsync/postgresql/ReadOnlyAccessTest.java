@@ -61,12 +61,10 @@ class ReadOnlyAccessTest {
     writer.registry().registerAgent("b", "", List.of());
     server.sql("UPDATE %s.session SET process = 1".formatted(name));
 
-    assertThat(InternalAccess.admin(reader).syncPointIds()).containsExactly("p");
+    assertThat(reader.syncPointIds()).containsExactly("p");
     assertThat(reader.diagnoseSyncIssues("p").status().missing()).containsExactly("b");
-    assertThat(InternalAccess.admin(reader).agents().agents()).hasSize(1);
-    assertThat(InternalAccess.admin(reader).checkUp())
-        .extracting(Check::grade)
-        .doesNotContain(Check.Grade.PROBLEM);
+    assertThat(InternalAccess.admin(reader).reports().registry().agents()).hasSize(1);
+    assertThat(reader.checkUp()).extracting(Check::grade).doesNotContain(Check.Grade.PROBLEM);
   }
 
   @ParameterizedTest
@@ -106,7 +104,7 @@ class ReadOnlyAccessTest {
   void itGetsAnOutcomeFromTheHistory(Restriction restriction) throws Exception {
     arriveAndRestrict(restriction);
     writer.arrive("p", "b", TEAM, SyncOptions.none());
-    assertThat(InternalAccess.admin(writer).remove("p")).isTrue();
+    assertThat(writer.cleanupSyncPoint("p")).isTrue();
 
     assertThat(reader.awaitSyncPoint("p", 1, LONG).orElseThrow().success()).isTrue();
   }

@@ -46,12 +46,13 @@ class ReadOnlyDatabaseTest {
   })
   void onlyARoleThatUsesTheStoreKeepsItWritable(String role, String where, boolean reported) {
     try (AgentSynchronizer monitor = open("agents")) {
-      assertThat(InternalAccess.admin(monitor).writeObstacle()).isEmpty();
+      assertThat(InternalAccess.admin(monitor).reports().writeObstacle()).isEmpty();
 
       sql("CREATE ROLE $ LOGIN %s; ALTER ROLE $ %s SET %s = off".formatted(role, where, SETTING));
       sql("ALTER DATABASE $ SET" + SETTING + " = on");
 
-      assertThat(InternalAccess.admin(monitor).writeObstacle().isPresent()).isEqualTo(reported);
+      assertThat(InternalAccess.admin(monitor).reports().writeObstacle().isPresent())
+          .isEqualTo(reported);
     }
   }
 
@@ -63,7 +64,7 @@ class ReadOnlyDatabaseTest {
         AgentSynchronizer worker = open(name)) {
       worker.registry().registerAgent("a", "", List.of());
 
-      assertThat(InternalAccess.admin(monitor).writeObstacle()).isEmpty();
+      assertThat(InternalAccess.admin(monitor).reports().writeObstacle()).isEmpty();
     }
   }
 
@@ -71,11 +72,11 @@ class ReadOnlyDatabaseTest {
   void itNoticesThatTheSettingWasLifted() {
     sql("ALTER DATABASE $ SET" + SETTING + " = on");
     try (AgentSynchronizer monitor = open("agents")) {
-      assertThat(InternalAccess.admin(monitor).writeObstacle()).isPresent();
+      assertThat(InternalAccess.admin(monitor).reports().writeObstacle()).isPresent();
 
       sql("ALTER DATABASE $ RESET" + SETTING);
 
-      assertThat(InternalAccess.admin(monitor).writeObstacle()).isEmpty();
+      assertThat(InternalAccess.admin(monitor).reports().writeObstacle()).isEmpty();
     }
   }
 }

@@ -45,9 +45,9 @@ class StoryInDatabaseTest {
       store.near().cleanup(CleanupOptions.COMPLETED);
     }
     var admin = InternalAccess.admin(store.far());
-    var summary = admin.jobs().since(Instant.EPOCH).jobs().get(0);
+    var summary = admin.reports().jobs().since(Instant.EPOCH).jobs().get(0);
 
-    JobStory story = admin.jobs().read(summary.scope());
+    JobStory story = admin.reports().jobs().read(summary.scope());
 
     assertThat(summary.cleanedUp()).isEqualTo(cleanedUp);
     assertThat(story.outcome()).isEqualTo(JobOutcome.GOOD);

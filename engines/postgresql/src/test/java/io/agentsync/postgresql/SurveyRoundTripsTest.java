@@ -81,7 +81,7 @@ class SurveyRoundTripsTest {
             50,
             sync -> {
               assertThat(sync.diagnoseAll().syncPoints()).hasSize(SYNC_POINTS);
-              return InternalAccess.admin(sync).agents();
+              return InternalAccess.admin(sync).reports().registry();
             });
   }
 
@@ -134,7 +134,7 @@ class SurveyRoundTripsTest {
   }
 
   private static SyncStatistics stats(AgentSynchronizer sync) {
-    InternalAccess.admin(sync).agents();
+    InternalAccess.admin(sync).reports().registry();
     sync.diagnoseAll();
     return sync.statistics();
   }
@@ -197,7 +197,7 @@ class SurveyRoundTripsTest {
   void registry() {
     assertThat(
             troubled(Layout.ONE_SPACE)
-                .within(50, sync -> InternalAccess.admin(sync).agents())
+                .within(50, sync -> InternalAccess.admin(sync).reports().registry())
                 .agents())
         .extracting(AgentInfo::liveness)
         .hasSize(MANY)

@@ -102,8 +102,7 @@ class WaitBesideJobsTest {
   void diagnosingOneWait(boolean inJob) {
     AgentSynchronizer sync = InternalAccess.in(store.far(), inJob ? JOB : Scope.NONE);
 
-    assertFewBytes(
-        () -> assertThat(InternalAccess.admin(sync).diagnose("review").status().open()).isTrue());
+    assertFewBytes(() -> assertThat(sync.diagnoseSyncIssues("review").status().open()).isTrue());
   }
 
   @Test

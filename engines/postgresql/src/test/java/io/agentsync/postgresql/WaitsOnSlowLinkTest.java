@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncOutcome;
@@ -78,7 +77,7 @@ class WaitsOnSlowLinkTest {
     long before = link.roundTrips();
     waits.forEach(wait -> wait.handle((result, failure) -> true).join());
     TestServer.soon(() ->
-        assertThat(InternalAccess.admin(near).survey().syncPoints())
+        assertThat(near.survey().syncPoints())
             .filteredOn(point -> point.outcome().equals(Optional.of(SyncOutcome.TIMED_OUT)))
             .hasSize(waits.size()));
 

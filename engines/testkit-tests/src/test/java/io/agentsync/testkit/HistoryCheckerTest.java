@@ -4,7 +4,6 @@ import static io.agentsync.testkit.Records.POINT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.CleanupOptions;
@@ -40,8 +39,7 @@ class HistoryCheckerTest {
       for (int i = 0; i < 3; i++) {
         complete(synchronizer);
         if (i == 0) {
-          assertThat(InternalAccess.admin(synchronizer).cleanup(CleanupOptions.COMPLETED).removed())
-              .isNotEmpty();
+          assertThat(synchronizer.cleanup(CleanupOptions.COMPLETED).removed()).isNotEmpty();
         }
       }
     }
@@ -115,8 +113,7 @@ class HistoryCheckerTest {
     List<byte[]> first = new ArrayList<>();
     store.history(POINT, journal -> journal.read().forEach(entry -> first.add(entry.bytes())));
     try (AgentSynchronizer synchronizer = AgentSynchronizer.open(location)) {
-      assertThat(InternalAccess.admin(synchronizer).cleanup(CleanupOptions.COMPLETED).removed())
-          .isNotEmpty();
+      assertThat(synchronizer.cleanup(CleanupOptions.COMPLETED).removed()).isNotEmpty();
     }
     store.create(POINT).append(first);
     assertThat(violations()).contains("generation 1 follows 3");

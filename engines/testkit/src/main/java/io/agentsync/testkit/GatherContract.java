@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathering;
-import io.agentsync.InternalAccess;
 import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
@@ -483,7 +482,7 @@ public interface GatherContract extends StoreOfTest {
   }
 
   private static List<String> cleanUp(AgentSynchronizer sync) {
-    return InternalAccess.admin(sync).cleanup(CleanupOptions.COMPLETED).removed().stream()
+    return sync.cleanup(CleanupOptions.COMPLETED).removed().stream()
         .map(CleanupReport.Item::id)
         .toList();
   }

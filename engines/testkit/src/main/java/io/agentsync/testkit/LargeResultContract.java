@@ -272,7 +272,7 @@ public interface LargeResultContract extends StoreOfTest {
   }
 
   private static Check resultsCheck(AgentSynchronizer sync) {
-    return InternalAccess.admin(sync).checkUp().stream()
+    return sync.checkUp().stream()
         .filter(it -> it.name().equals("results"))
         .findFirst()
         .orElseThrow();

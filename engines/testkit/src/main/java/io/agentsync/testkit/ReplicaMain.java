@@ -3,7 +3,7 @@ package io.agentsync.testkit;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.InternalAccess;
 import io.agentsync.SyncJob;
-import io.agentsync.admin.HealthReports;
+import io.agentsync.admin.ServiceHealth;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.Durability;
 import java.io.BufferedReader;
@@ -144,7 +144,7 @@ final class ReplicaMain {
   private void probe() {
     long start = System.nanoTime();
     try {
-      HealthReports.requireReachable(InternalAccess.admin(sync));
+      ServiceHealth.requireReachable(InternalAccess.admin(sync));
       Duration took = Duration.ofNanos(System.nanoTime() - start);
       if (took.compareTo(PROBE_TIMEOUT) > 0) {
         problems.add("the health probe took " + took);
@@ -158,7 +158,7 @@ final class ReplicaMain {
   private void survey() {
     long start = System.nanoTime();
     try {
-      HealthReports.details(InternalAccess.admin(sync), Duration.ofDays(1));
+      ServiceHealth.read(InternalAccess.admin(sync), Duration.ofDays(1));
     } catch (RuntimeException e) {
       problems.add("the health details threw " + e);
     }

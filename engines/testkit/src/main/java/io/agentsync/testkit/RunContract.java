@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
 import io.agentsync.model.InvalidRequestException;
@@ -34,9 +33,7 @@ public interface RunContract extends StoreOfTest {
     try (AgentSynchronizer first = synchronizerIn("nightly")) {
       assertThat(meet(first).generation()).isEqualTo(1);
       assertThat(meet(first).generation()).isEqualTo(2);
-      assertThat(InternalAccess.admin(first).cleanup(ALL).removed())
-          .extracting(CleanupReport.Item::id)
-          .contains("p");
+      assertThat(first.cleanup(ALL).removed()).extracting(CleanupReport.Item::id).contains("p");
       assertThat(meet(first).generation()).isEqualTo(3);
     }
 
@@ -59,14 +56,14 @@ public interface RunContract extends StoreOfTest {
   default void sp04_aRunRemembersThroughCleanupsWithoutASession() throws Exception {
     try (AgentSynchronizer first = synchronizerIn("nightly")) {
       meet(first);
-      InternalAccess.admin(first).cleanup(ALL);
+      first.cleanup(ALL);
     }
     try (AgentSynchronizer cleaner = synchronizerIn("other")) {
-      InternalAccess.admin(cleaner).cleanup(ALL);
+      cleaner.cleanup(ALL);
       meet(cleaner);
     }
     try (AgentSynchronizer everywhere = synchronizer()) {
-      InternalAccess.admin(everywhere).cleanup(ALL);
+      everywhere.cleanup(ALL);
     }
 
     try (AgentSynchronizer again = synchronizerIn("nightly")) {
@@ -105,9 +102,9 @@ public interface RunContract extends StoreOfTest {
       assertThat(one.listActiveSyncPoints())
           .extracting(SyncStatus::run)
           .containsExactly(run("one"));
-      assertThat(InternalAccess.admin(one).survey().run()).hasValue("one");
-      assertThat(InternalAccess.admin(none).survey().run()).isEmpty();
-      assertThat(InternalAccess.admin(none).survey().syncPoints())
+      assertThat(one.survey().run()).hasValue("one");
+      assertThat(none.survey().run()).isEmpty();
+      assertThat(none.survey().syncPoints())
           .extracting(SyncStatus::run)
           .isEqualTo(List.of(Optional.empty(), run("one"), run("two")));
       assertThat(one.forceCompleteSync("p")).isTrue();

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.InternalAccess;
-import io.agentsync.admin.HealthReports;
+import io.agentsync.admin.ServiceHealth;
 import io.agentsync.testkit.ReplicatedService.Replica;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,7 +67,7 @@ public interface ServiceContract {
 
       assertThat(service.repeatedCalls()).isEmpty();
       try (AgentSynchronizer sync = AgentSynchronizer.open(location())) {
-        assertThat(HealthReports.details(InternalAccess.admin(sync), Duration.ofDays(1)).failures())
+        assertThat(ServiceHealth.read(InternalAccess.admin(sync), Duration.ofDays(1)).failures())
             .isEmpty();
       }
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.SpecConflictException;
@@ -190,8 +189,7 @@ public interface SyncPointContract extends StoreOfTest {
             }
           });
       waiter.start();
-      assertThat(Eventually.so(() -> !InternalAccess.admin(sync).survey().syncPoints().isEmpty()))
-          .isTrue();
+      assertThat(Eventually.so(() -> !sync.survey().syncPoints().isEmpty())).isTrue();
       waiter.interrupt();
       waiter.join();
 
@@ -325,7 +323,7 @@ public interface SyncPointContract extends StoreOfTest {
     }
     for (int i = 0; i < 2; i++) {
       try (AgentSynchronizer cleaner = synchronizer()) {
-        InternalAccess.admin(cleaner).cleanup(cleanups);
+        cleaner.cleanup(cleanups);
       }
     }
     try (AgentSynchronizer next = synchronizer()) {

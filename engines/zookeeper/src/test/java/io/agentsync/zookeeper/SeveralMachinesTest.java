@@ -94,7 +94,7 @@ class SeveralMachinesTest {
   void r02_aHeartbeatCountsOnEveryMachine(int first) {
     machine(first).sync().registry().registerUnattended("writer", "worker", List.of());
 
-    assertThat(InternalAccess.admin(machine(first + 1).sync()).agents().agents())
+    assertThat(InternalAccess.admin(machine(first + 1).sync()).reports().registry().agents())
         .extracting(AgentInfo::liveness)
         .containsExactly(Liveness.ALIVE);
   }

@@ -39,7 +39,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /**
- * Provides the read-only views of a store behind {@code StoreAdmin}, such as the status and the
+ * Provides the read-only views of a store behind {@code Reports}, such as the status and the
  * diagnosis of its sync points. It does not participate in any sync point and writes nothing to the
  * store, so it works with read-only access.
  */

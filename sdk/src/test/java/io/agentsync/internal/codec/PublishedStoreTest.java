@@ -3,7 +3,6 @@ package io.agentsync.internal.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.CleanupOptions;
@@ -89,7 +88,7 @@ class PublishedStoreTest {
       sync.abortSync("r", "why");
       sync.createSyncPoint("r", AB);
       sync.forceCompleteSync("r");
-      InternalAccess.admin(sync).cleanup(CleanupOptions.COMPLETED);
+      sync.cleanup(CleanupOptions.COMPLETED);
     }
 
     List<String> lines = lines("syncpoints");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.model.Check;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
@@ -100,7 +99,7 @@ class ForeignOwnerTest {
     try (AgentSynchronizer store = inRun("night");
         AgentSynchronizer living = AgentSynchronizer.open(directory)) {
       store.joinOrCreateSyncPoint("removed", "a", ALONE).get();
-      InternalAccess.admin(store).cleanup(CleanupOptions.COMPLETED);
+      store.cleanup(CleanupOptions.COMPLETED);
       store.joinOrCreateSyncPoint("ended", "a", ALONE).get();
       living.registry().registerAgent("gone", "", List.of());
       living.registry().deregisterAgent("gone");
@@ -124,7 +123,7 @@ class ForeignOwnerTest {
   void aCleanupByRootNamesTheOwner_andGoesOn() throws Exception {
     try (AgentSynchronizer store = AgentSynchronizer.open(directory)) {
       store.joinOrCreateSyncPoint("p", "a", ALONE).get();
-      CleanupReport report = InternalAccess.admin(store).cleanup(CleanupOptions.COMPLETED);
+      CleanupReport report = store.cleanup(CleanupOptions.COMPLETED);
 
       assertThat(report.warnings()).singleElement().asString().contains(owner.getName());
       assertThat(report.removed()).extracting(CleanupReport.Item::id).contains("p");

@@ -53,10 +53,10 @@ class ForgedFilesTest {
                 .formatted(note, EXTREMES.get(i)));
       }
 
-      assertThat(InternalAccess.admin(sync).agents().problems()).isEmpty();
-      assertThat(InternalAccess.admin(sync).checkUp()).isNotEmpty();
+      assertThat(InternalAccess.admin(sync).reports().registry().problems()).isEmpty();
+      assertThat(sync.checkUp()).isNotEmpty();
       assertThat(sync.meet("p", "a", Set.of("a")).success()).isTrue();
-      assertThat(InternalAccess.admin(sync).cleanup(CleanupOptions.COMPLETED).problems()).isEmpty();
+      assertThat(sync.cleanup(CleanupOptions.COMPLETED).problems()).isEmpty();
       assertThat(sessions).isDirectoryNotContaining("glob:**/forged-*.lock");
     }
   }

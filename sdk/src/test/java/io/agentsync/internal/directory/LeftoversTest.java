@@ -3,7 +3,6 @@ package io.agentsync.internal.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.internal.engine.SessionDescription;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -56,7 +55,7 @@ class LeftoversTest {
       }
       Session living = store.openSession(NOW);
       assertThat(StateFiles.list(layout.sessions())).hasSizeGreaterThan(15 * tenth);
-      CleanupReport report = InternalAccess.admin(synchronizer).cleanup(CleanupOptions.COMPLETED);
+      CleanupReport report = synchronizer.cleanup(CleanupOptions.COMPLETED);
 
       assertThat(report.problems()).isEmpty();
       assertThat(filesIn(layout.sessions()))
@@ -78,7 +77,7 @@ class LeftoversTest {
       Files.createFile(layout.sessions().resolve("2odd000000000.lock"));
       Path notes = layout.sessions().resolve("2odd000000000.notes");
       Files.createDirectories(notes.resolve("below"));
-      CleanupReport report = InternalAccess.admin(synchronizer).cleanup(CleanupOptions.COMPLETED);
+      CleanupReport report = synchronizer.cleanup(CleanupOptions.COMPLETED);
 
       assertThat(report.problems()).isEmpty();
       assertThat(filesIn(layout.sessions())).containsExactly(notes);
@@ -91,7 +90,7 @@ class LeftoversTest {
     JournalName point = Space.of("syncpoints").journal("p");
     try (AgentSynchronizer synchronizer = AgentSynchronizer.open(directory)) {
       synchronizer.joinOrCreateSyncPoint("p", "a", Set.of("a")).get();
-      InternalAccess.admin(synchronizer).cleanup(CleanupOptions.COMPLETED);
+      synchronizer.cleanup(CleanupOptions.COMPLETED);
     }
     Path history = layout.history(point).resolve("1.jsonl");
     for (int days = 9; days < 30; days += 9) {
@@ -110,7 +109,7 @@ class LeftoversTest {
       Files.setLastModifiedTime(file, FileTime.from(date.minus(Duration.ofDays(9))));
     }
     try (AgentSynchronizer synchronizer = AgentSynchronizer.open(directory)) {
-      InternalAccess.admin(synchronizer).cleanup(CleanupOptions.COMPLETED);
+      synchronizer.cleanup(CleanupOptions.COMPLETED);
     }
   }
 

@@ -4,7 +4,6 @@ import static io.agentsync.internal.directory.DirectoryFaultsTest.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.Durability;
@@ -187,11 +186,11 @@ class LinkedDirectoriesTest {
         store -> store.createSyncPoint("declared", ALONE, SyncOptions.builder().build()),
         store -> store.registry().registerAgent("new", "", List.of()),
         store -> store.registry().heartbeat("a"),
-        store -> InternalAccess.admin(store).story("removed"),
-        store -> throwFirst(InternalAccess.admin(store).survey().problems()),
-        store -> throwFirst(InternalAccess.admin(store).statistics().problems()),
+        store -> store.story("removed"),
+        store -> throwFirst(store.survey().problems()),
+        store -> throwFirst(store.statistics().problems()),
         store -> store.cleanupSyncPoint("ended"),
-        store -> throwFirst(InternalAccess.admin(store).cleanup(EVERYTHING).problems()),
+        store -> throwFirst(store.cleanup(EVERYTHING).problems()),
         LinkedDirectoriesTest::removeAnAgentAgain,
         LinkedDirectoriesTest::deleteWhatIsOld);
   }

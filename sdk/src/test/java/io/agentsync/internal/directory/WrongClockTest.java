@@ -3,7 +3,6 @@ package io.agentsync.internal.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -191,12 +190,11 @@ class WrongClockTest {
     Set<String> alone = Set.of("a");
     try (AgentSynchronizer first = inRun()) {
       first.joinOrCreateSyncPoint("step", "a", alone).get();
-      InternalAccess.admin(first).cleanup(CleanupOptions.COMPLETED);
+      first.cleanup(CleanupOptions.COMPLETED);
     }
     aYearPasses();
     try (AgentSynchronizer second = inRun()) {
-      assertThat(InternalAccess.admin(second).cleanup(CleanupOptions.COMPLETED).warnings())
-          .hasSize(1);
+      assertThat(second.cleanup(CleanupOptions.COMPLETED).warnings()).hasSize(1);
       assertThat(second.joinOrCreateSyncPoint("step", "a", alone).get().late()).isTrue();
     }
   }

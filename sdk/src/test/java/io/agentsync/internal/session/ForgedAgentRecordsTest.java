@@ -182,7 +182,7 @@ class ForgedAgentRecordsTest {
     }
 
     private void poll() {
-      RegistrySurvey survey = InternalAccess.admin(observer).agents();
+      RegistrySurvey survey = InternalAccess.admin(observer).reports().registry();
       survey.stats();
       assertThat(survey.problems()).as("no damage but the forged one").hasSizeLessThan(2);
       try {
@@ -190,13 +190,9 @@ class ForgedAgentRecordsTest {
       } catch (StoreException damaged) {
         assertThat(survey.problems()).isNotEmpty();
       }
-      InternalAccess.admin(observer)
-          .cleanup(
-              new CleanupOptions(
-                  Duration.ZERO,
-                  Set.of(SyncState.COMPLETED),
-                  Optional.of(Duration.ofDays(1)),
-                  true));
+      observer.cleanup(
+          new CleanupOptions(
+              Duration.ZERO, Set.of(SyncState.COMPLETED), Optional.of(Duration.ofDays(1)), true));
     }
 
     @Override

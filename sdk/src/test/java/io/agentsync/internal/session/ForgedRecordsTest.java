@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.internal.codec.ForgedRecords;
 import io.agentsync.internal.codec.ForgedRecords.Forged;
 import io.agentsync.internal.codec.SyncRecordCodec;
@@ -254,22 +253,19 @@ class ForgedRecordsTest {
     void poll() {
       for (Consumer<String> one :
           List.<Consumer<String>>of(
-              observer::getSyncStatus,
-              observer::diagnoseSyncIssues,
-              InternalAccess.admin(observer)::story)) {
+              observer::getSyncStatus, observer::diagnoseSyncIssues, observer::story)) {
         try {
           one.accept("p");
         } catch (AgentSyncException refused) {
           assertThat(refused).hasMessageContaining("p");
         }
       }
-      InternalAccess.admin(observer).survey();
-      InternalAccess.admin(observer).diagnoseAll();
-      InternalAccess.admin(observer).statistics();
-      InternalAccess.admin(observer)
-          .cleanup(
-              new CleanupOptions(
-                  Duration.ofDays(1), Set.of(SyncState.COMPLETED, SyncState.ERROR), true));
+      observer.survey();
+      observer.diagnoseAll();
+      observer.statistics();
+      observer.cleanup(
+          new CleanupOptions(
+              Duration.ofDays(1), Set.of(SyncState.COMPLETED, SyncState.ERROR), true));
     }
 
     @SafeVarargs
@@ -280,14 +276,14 @@ class ForgedRecordsTest {
       }
       mine.remove();
       poll();
-      assertThat(InternalAccess.admin(observer).survey().problems())
+      assertThat(observer.survey().problems())
           .as("no damage but the forged one")
           .hasSizeLessThan(2);
     }
 
     /** Other processes have to see what an agent has received. */
     private void assertSeen(SyncResult told) {
-      for (SyncStatus seen : InternalAccess.admin(observer).survey().syncPoints()) {
+      for (SyncStatus seen : observer.survey().syncPoints()) {
         if (told.outcome().ofGeneration() && told.generation() == seen.generation()) {
           assertThat(seen.outcome()).hasValue(told.outcome());
         }

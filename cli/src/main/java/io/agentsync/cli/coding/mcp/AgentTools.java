@@ -250,7 +250,7 @@ final class AgentTools {
   private String diagnose(ToolArguments arguments) {
     WaitDiagnosis diagnosis =
         CheckIns.optional(admin.reports().diagnose(arguments.syncPoint(), arguments.generation()));
-    Optional<String> obstacle = admin.writeObstacle();
+    Optional<String> obstacle = admin.reports().writeObstacle();
     return text(
         "",
         diagnosis.problems(),
@@ -261,7 +261,7 @@ final class AgentTools {
             progress().ofDiagnoses(List.of(diagnosis)),
             false,
             obstacle,
-            admin.verdictOn(diagnosis, obstacle),
+            admin.reports().verdictOn(diagnosis, obstacle),
             List.of()));
   }
 

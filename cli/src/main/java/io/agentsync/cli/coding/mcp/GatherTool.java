@@ -324,7 +324,7 @@ final class GatherTool {
   }
 
   private ToolAnswer answer(GatherAnswer answer, String ofCall) {
-    String notes = ofCall + AgentTools.storeNote(admin.writeObstacle());
+    String notes = ofCall + AgentTools.storeNote(admin.reports().writeObstacle());
     return new ToolAnswer(notes + answer.text(), Optional.of(answer.json(notes)), false);
   }
 

@@ -154,7 +154,7 @@ final class MeetTool {
     }
     SyncRepair extend =
         new SyncRepair.Extend(lacking, Optional.of("to match the timeout requested by " + agent));
-    return admin.repair(syncId, point.generation(), extend).after();
+    return admin.reports().repair(syncId, point.generation(), extend).report().after();
   }
 
   /** Returns by how much the deadline of an open generation falls short of a timeout. */
@@ -257,7 +257,7 @@ final class MeetTool {
       news.remove(arrival);
     } else {
       news(agent, answer.point()).markReported(answer.explanations());
-      notes += AgentTools.storeNote(admin.writeObstacle());
+      notes += AgentTools.storeNote(admin.reports().writeObstacle());
     }
     return new ToolAnswer(notes + answer.text(), Optional.of(answer.json(notes)), false);
   }

@@ -83,7 +83,12 @@ record ProposeTool(
       SyncRepair excuse =
           new SyncRepair.Excuse(
               without, Optional.of("proposed by %s: %s".formatted(agent, proposal.reason())));
-      boolean excused = admin.repair(proposal.syncId(), proposal.generation(), excuse).effective();
+      boolean excused =
+          admin
+              .reports()
+              .repair(proposal.syncId(), proposal.generation(), excuse)
+              .report()
+              .effective();
       return (excused ? "Your user has excused %s from %s." : "%s is no longer missing from %s.")
               .formatted(without, place)
           + " Call %s again to find out whether to go on.".formatted(waitingTool(proposal));

@@ -87,7 +87,7 @@ public abstract class RegistrationCommand extends Subcommand<ExitCode> {
   }
 
   private String hint() {
-    RegistrySurvey survey = call.admin().agents();
+    RegistrySurvey survey = call.admin().reports().registry();
     call.messages().printProblems(survey.problems());
     List<String> jobs =
         call.admin().reports().agents().agents().stream()

@@ -168,7 +168,8 @@ public final class StepCommand extends Subcommand<Integer> {
         GatherOutput.explain(
             call,
             report.naming(
-                call.admin().names(id), call.admin().explain(id, report.outcome().generation())));
+                call.admin().reports().names(id),
+                call.admin().reports().explain(id, report.outcome().generation())));
         attempt.run().ifPresent(it -> it.explainShellSyntax(spec, command));
         return ExitCode.FINDINGS.code();
       }

@@ -106,7 +106,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
               .ask(synchronizer, id.syncId(), () -> awaitFirstArrival(synchronizer, reads, rest));
       gather = reads.of(() -> synchronizer.gathers().status(id.syncId())).flatMap(found -> found);
       if (gather.isPresent() && call.scope().isJob()) {
-        names = reads.of(() -> call.admin().names(id.syncId())).orElse(names);
+        names = reads.of(() -> call.admin().reports().names(id.syncId())).orElse(names);
       }
       if (resultsDir.isPresent() && gather.isEmpty()) {
         throw CommandException.usage(
@@ -219,7 +219,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
             : new GatherReport(report, status, List.of(), now);
     Optional<WaitDiagnosis> explained = open.filter(any -> ended.isEmpty());
     if (explained.isEmpty() && !status.failures().isEmpty()) {
-      explained = call.admin().explain(id.syncId(), report.generation());
+      explained = call.admin().reports().explain(id.syncId(), report.generation());
     }
     return GatherOutput.print(call, outcome.naming(names, explained), directory);
   }

@@ -3,7 +3,6 @@ package io.agentsync.cli.coding.mcp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
@@ -345,7 +344,7 @@ class AgentToolsTest {
       assertThat(TestClient.text(answer))
           .startsWith("Nothing was done: the name a is in use by another agent (pid ");
     }
-    assertThat(InternalAccess.admin(client.synchronizer()).syncPointIds()).isEmpty();
+    assertThat(client.synchronizer().syncPointIds()).isEmpty();
   }
 
   @Test

@@ -18,13 +18,16 @@ import io.agentsync.model.GatherStatus;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.SyncState;
+import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.StoreReport;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +36,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -122,15 +126,41 @@ public final class LaterSuccesses {
     return new SettledJob.Successes(waits, agents);
   }
 
+  /** Marks the old failures of a report as forgotten if a later run has succeeded. */
+  public StoreReport forget(StoreReport report, Predicate<HealthProblem> isOld) {
+    Map<Scope, Set<String>> ids = new HashMap<>();
+    for (WaitStatus point : report.points()) {
+      ids.computeIfAbsent(point.scope(), any -> new HashSet<>()).add(point.status().syncId());
+    }
+    Predicate<HealthProblem> isOver =
+        isOld.and(it -> isSuperseded(it, ids.getOrDefault(it.run(), Set.of())));
+    return report.with(
+        report.problems().stream()
+            .map(it -> isOver.test(it) ? it.as(HealthProblem.Status.FORGOTTEN) : it)
+            .toList());
+  }
+
+  private boolean isSuperseded(HealthProblem failure, Set<String> waitsOfItsRun) {
+    Instant at = failure.endedAt().orElseThrow();
+    Predicate<String> hasSucceeded = id -> ofWait(new ScopedName(id, failure.run()), at);
+    if (failure.kind() == HealthProblem.Kind.SYNC_POINT) {
+      return failure.ids().stream().allMatch(hasSucceeded);
+    }
+    // Later runs may have no agent of that name.
+    Set<String> ids = waitsOfItsRun.isEmpty() ? waitsOf(failure.run()) : waitsOfItsRun;
+    return (!ids.isEmpty() && ids.stream().allMatch(hasSucceeded))
+        || ofAgent(new ScopedName(failure.id(), failure.run()), at);
+  }
+
   /** Returns whether a sync point has completed, or a gather has succeeded and been collected. */
-  public boolean ofWait(ScopedName failed, Instant time) {
+  private boolean ofWait(ScopedName failed, Instant time) {
     return current.getOrDefault(key(failed), List.of()).stream()
             .anyMatch(it -> it.follows(failed.scope(), time))
         || waits.computeIfAbsent(key(failed), this::searchWaits).finds(failed.scope(), time);
   }
 
   /** Returns whether an agent of that name has finished without an error, or has been restarted. */
-  public boolean ofAgent(ScopedName failed, Instant time) {
+  private boolean ofAgent(ScopedName failed, Instant time) {
     return agents.computeIfAbsent(key(failed), this::searchAgents).finds(failed.scope(), time);
   }
 
@@ -201,7 +231,7 @@ public final class LaterSuccesses {
   }
 
   /** Returns the IDs of a run's waits, including those in the history. */
-  public Set<String> waitsOf(Scope run) {
+  private Set<String> waitsOf(Scope run) {
     return journals(SyncSpaces.syncPoints(run)).map(JournalName::id).collect(Collectors.toSet());
   }
 

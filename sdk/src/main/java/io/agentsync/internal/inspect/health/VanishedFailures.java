@@ -25,6 +25,8 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.HealthProblem;
+import io.agentsync.model.report.StoreReport;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
@@ -57,7 +59,7 @@ public final class VanishedFailures {
    *
    * @param retry the open generation, if agents are waiting there and none has succeeded in between
    */
-  public record Found(Explanation explanation, WaitStatus point, Optional<WaitStatus> retry) {}
+  private record Found(Explanation explanation, WaitStatus point, Optional<WaitStatus> retry) {}
 
   public VanishedFailures(JobIndex jobs, TimeSource time, Instant since) {
     this.time = time;
@@ -66,8 +68,28 @@ public final class VanishedFailures {
     this.jobs = jobs.withHistory();
   }
 
-  /** Returns the failures, and adds what cannot be read to {@code problems}. */
-  public List<Found> besides(List<WaitStatus> current, Collection<Problem> problems) {
+  /**
+   * Returns the failures of waits and of {@link VanishedRuns} that a report does not show, and adds
+   * what cannot be read to {@code problems}.
+   */
+  public List<HealthProblem> withRuns(StoreReport current, Collection<Problem> problems) {
+    List<HealthProblem> all = new ArrayList<>();
+    Set<String> marks = new HashSet<>();
+    for (Found each : besides(current.points(), problems)) {
+      all.add(WaitProblems.ofVanished(each.explanation(), each.point(), each.retry()));
+      marks.addAll(all.getLast().marks());
+    }
+    for (VanishedRuns.Found run :
+        new VanishedRuns(jobs, time, since, problems).besides(current, marks)) {
+      all.add(
+          AgentProblems.of(run.program()).toBuilder()
+              .vanished(run.waits(), Optional.empty())
+              .build());
+    }
+    return all;
+  }
+
+  private List<Found> besides(List<WaitStatus> current, Collection<Problem> problems) {
     Map<JournalName, WaitStatus> shown = new HashMap<>();
     List<String> moved = jobs.movedSince(since);
     jobs.include(moved);

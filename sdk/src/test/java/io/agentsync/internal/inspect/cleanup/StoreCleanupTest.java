@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.InternalAccess;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.session.ManualClock;
 import io.agentsync.internal.session.ScriptedStore;
@@ -168,9 +167,9 @@ class StoreCleanupTest {
       CleanupOptions old =
           new CleanupOptions(week, Set.of(SyncState.COMPLETED), Optional.of(week), false);
 
-      assertThat(InternalAccess.admin(agent).cleanup(old).removed()).isEmpty();
+      assertThat(agent.cleanup(old).removed()).isEmpty();
       time.advance(week);
-      assertThat(ids(InternalAccess.admin(agent).cleanup(old))).contains("p", "a");
+      assertThat(ids(agent.cleanup(old))).contains("p", "a");
     }
   }
 
