@@ -101,8 +101,8 @@ class ArchitectureTest {
   @ArchTest static final ArchRule theJudgeDependsOnPurePackages = pure(JUDGE, PURE);
 
   /**
-   * {@code RegistrationPeriod} decides how an agent has ended. The cleanup of agents only asks
-   * whether one may still run.
+   * {@code Endings} decides how an agent has ended. The cleanup of agents only asks whether one may
+   * still run.
    */
   @ArchTest
   static final ArchRule reportsDoNotInterpretTheStatusError =

@@ -14,6 +14,7 @@ import io.agentsync.internal.follow.PhaseMarks;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.syncpoint.GuestList;
 import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.Journal;
@@ -221,11 +222,7 @@ final class Site implements AutoCloseable {
     try (JournalStore files = Engines.open(store.toString(), Durability.PROCESS);
         Journal journal = files.create(name)) {
       String registration =
-          AgentJournals.readAll(new JournalReader<>(AgentJournals.KIND, files), name).stream()
-              .flatMap(it -> it.registration().stream())
-              .reduce((earlier, later) -> later)
-              .orElseThrow()
-              .op();
+          AgentJournals.biography(StoreView.of(files), name).registration().orElseThrow().op();
       String record =
           "{\"kind\":\"%s\",\"op\":\"%s\",\"registration\":\"%s\",%s,\"at\":\"%s\"}"
               .formatted(recordKind, UUID.randomUUID(), registration, fields, time.now().wall());

@@ -186,7 +186,7 @@ final class WrittenWaits {
   }
 
   private void register(String process, String role) throws IOException {
-    String earlier = registrations.put(agentOf(process), "w-" + (records + 1));
+    String earlier = registrations.put(agentOf(process), process + "-" + (records + 1));
     writeOf(
         process,
         "register",
@@ -199,18 +199,20 @@ final class WrittenWaits {
   }
 
   private void write(String kind, String fields) throws IOException {
-    append("syncpoints", id, kind, ",'generation':" + generations.get(id) + fields);
+    append("syncpoints", id, "w", kind, ",'generation':" + generations.get(id) + fields);
   }
 
   private void writeOf(String process, String kind, String fields) throws IOException {
-    append("agents", agentOf(process), kind, fields);
+    append("agents", agentOf(process), process, kind, fields);
   }
 
-  private void append(String space, String name, String kind, String fields) throws IOException {
+  private void append(String space, String name, String writer, String kind, String fields)
+      throws IOException {
     Path journal = Files.createDirectories(store.resolve(space)).resolve(name + ".jsonl");
     String head =
         Files.exists(journal) ? "" : "\n{'kind':'journal','version':1,'epoch':1,'after':0}\n";
-    String record = "{'kind':'%s','op':'w-%d'%s,'at':'%s'}".formatted(kind, ++records, fields, now);
+    String record =
+        "{'kind':'%s','op':'%s-%d'%s,'at':'%s'}".formatted(kind, writer, ++records, fields, now);
     Files.writeString(
         journal,
         (head + "\n" + record + "\n").replace("'", "\""),

@@ -1,7 +1,6 @@
 package io.agentsync.internal.agent;
 
 import io.agentsync.internal.command.CommandFailure;
-import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.sampling.UserFrames;
 import io.agentsync.internal.session.WaitTimeouts;
@@ -78,7 +77,7 @@ public final class Failures {
   /** Describes the exception of a block. */
   public static AgentFailure ofBlock(Throwable thrown, Optional<String> run) {
     if (thrown instanceof CommandFailure command && command.failure().exitCode().isPresent()) {
-      String exit = StoredReasons.exitAction(command.failure().exitCode().get());
+      String exit = AgentFailure.exitAction(command.failure().exitCode().get());
       return new AgentFailure(exit, run, Optional.empty(), command.detail(), true);
     }
     Optional<SyncFailedException> failed = find(SyncFailedException.class, thrown);

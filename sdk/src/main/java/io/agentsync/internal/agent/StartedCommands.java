@@ -3,7 +3,6 @@ package io.agentsync.internal.agent;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.command.SampledCommand;
 import io.agentsync.internal.delivery.Courier;
-import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentJournals;
@@ -14,6 +13,7 @@ import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.machine.ProcessUsage;
 import io.agentsync.internal.registry.ActivityRecord.Printed;
 import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Profile;
@@ -225,7 +225,7 @@ public final class StartedCommands {
         .session()
         .agents()
         .updates()
-        .commandStopped(AgentJournals.of(scope, agent), StoredReasons.exitAction(exitCode), detail);
+        .commandStopped(AgentJournals.of(scope, agent), AgentFailure.exitAction(exitCode), detail);
   }
 
   /**
@@ -240,7 +240,7 @@ public final class StartedCommands {
             .session()
             .agents()
             .updates()
-            .fail(AgentJournals.of(scope, agent), StoredReasons.exitAction(exitCode), detail);
+            .fail(AgentJournals.of(scope, agent), AgentFailure.exitAction(exitCode), detail);
   }
 
   private AgentReader agents() {

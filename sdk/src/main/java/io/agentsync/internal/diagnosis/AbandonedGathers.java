@@ -1,9 +1,9 @@
 package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.facts.Facts;
-import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
 import io.agentsync.internal.diagnosis.rules.LastStall;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.Action;
@@ -115,11 +115,11 @@ public final class AbandonedGathers {
 
   private static Optional<QuietCommand> quietCommand(
       String worker, String gatherId, Facts.Registry registry) {
-    AgentEnd end = registry.end(worker);
+    Start start = registry.lastStart(worker).orElse(null);
     Sampled last = registry.sampleAtEnd(worker).orElse(null);
-    if (last == null || !LastStall.isStop(end, registry.assignment(worker), gatherId)) {
+    if (start == null || last == null || !LastStall.isStop(start, gatherId)) {
       return Optional.empty();
     }
-    return end.departed().flatMap(left -> LastStall.quietCommand(worker, last.sample(), left));
+    return start.leftAt().flatMap(left -> LastStall.quietCommand(worker, last.sample(), left));
   }
 }

@@ -1,18 +1,14 @@
 package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
-import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
-import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
-import io.agentsync.internal.diagnosis.reason.ErrorClue;
 import io.agentsync.internal.diagnosis.reason.LastSign;
-import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
-import io.agentsync.internal.diagnosis.reason.StoredReasons;
+import io.agentsync.internal.diagnosis.rules.EndedAgentRules;
 import io.agentsync.internal.diagnosis.rules.FailedBlockRules;
 import io.agentsync.internal.diagnosis.text.CauseText;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Ending;
-import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncState;
@@ -38,7 +34,7 @@ import java.util.TreeSet;
  * @param died the waiting leads whose processes are dead
  */
 public record LostLead(
-    Gather gather, List<Gather> gathers, List<JobAgent> agents, Set<String> died) {
+    Gather gather, List<Gather> gathers, List<Biography> agents, Set<String> died) {
 
   /** Returns whether a gather needs a lead, and has not failed for a reason of its own. */
   public static boolean isPossibleIn(Gather gather) {
@@ -60,7 +56,7 @@ public record LostLead(
       return Optional.empty();
     }
     List<RootCause> causes = new ArrayList<>();
-    for (JobAgent agent : agents) {
+    for (Biography agent : agents) {
       if (leads.isEmpty() || leads.contains(agent.name())) {
         failureOf(agent)
             .filter(any -> counts(agent))
@@ -82,7 +78,7 @@ public record LostLead(
                 .thenComparing(this::time));
   }
 
-  private boolean counts(JobAgent agent) {
+  private boolean counts(Biography agent) {
     boolean beforeReopening =
         gather.number() > Gather.NUMBER
             && gather.waiting().isEmpty()
@@ -95,7 +91,7 @@ public record LostLead(
             .noneMatch(it -> it.state() != SyncState.ERROR && it.queries().hasWorker(agent.name()));
   }
 
-  private static Optional<RootCause> failureOf(JobAgent agent) {
+  private static Optional<RootCause> failureOf(Biography agent) {
     String name = agent.name();
     return switch (agent.ending()) {
       case Ending.PassedOn it ->
@@ -104,23 +100,23 @@ public record LostLead(
           Optional.of(
               it.thrown()
                   .map(thrown -> FailedBlockRules.cause(name, thrown, it.at(), Optional.empty()))
-                  .orElseGet(() -> RootCause.of(reported(it), Set.of(name))));
+                  .orElseGet(() ->
+                      RootCause.of(
+                          EndedAgentRules.reported(it, LastSign.NONE.withTime(it.at())),
+                          Set.of(name))));
       case Ending.Died _ -> {
         LastSign sign =
             agent.info().map(LastSign::of).orElse(LastSign.NONE.withTime(agent.lastSign()));
         yield Optional.of(RootCause.of(Died.silently(sign), Set.of(name)));
       }
-      case Ending.Running _, Ending.Finished _, Ending.Stopped _ -> Optional.empty();
+      case Ending.Running _,
+          Ending.Finished _,
+          Ending.Stopped _,
+          Ending.Exited _,
+          Ending.Removed _,
+          Ending.Replaced _ ->
+          Optional.empty();
     };
-  }
-
-  private static Reason reported(Ending.Failed failed) {
-    LastSign sign = LastSign.NONE.withTime(failed.at());
-    return failed
-        .action()
-        .flatMap(StoredReasons::exitCode)
-        .<Reason>map(code -> new Exited(code, sign, Optional.empty(), failed.detail()))
-        .orElseGet(() -> new Failed(failed.action(), sign, ErrorClue.of(failed.detail())));
   }
 
   private Instant time(RootCause failure) {

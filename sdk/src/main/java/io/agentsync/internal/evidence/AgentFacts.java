@@ -1,31 +1,23 @@
 package io.agentsync.internal.evidence;
 
-import io.agentsync.internal.codec.DamagedRecordException;
-import io.agentsync.internal.codec.UnknownFormatException;
-import io.agentsync.internal.diagnosis.facts.AgentExit;
 import io.agentsync.internal.diagnosis.facts.Facts;
-import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
 import io.agentsync.internal.diagnosis.reason.LastProcess;
 import io.agentsync.internal.diagnosis.rules.Present;
 import io.agentsync.internal.evidence.JobSilence.NextRun;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentJournals;
-import io.agentsync.internal.follow.AgentReader;
-import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.ArrivalProcesses;
 import io.agentsync.internal.follow.PhaseMarks;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.ActivityRecord.Queued;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.AgentLiveness;
-import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
-import io.agentsync.internal.registry.Assignment;
-import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.RegistrationPeriod;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.syncpoint.Generation;
-import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
@@ -39,23 +31,16 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.TimeSource;
-import io.agentsync.model.report.GuestApplication;
 import io.agentsync.model.report.Sleeps;
-import io.agentsync.model.report.Team;
-import io.agentsync.model.report.TeamStanding;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,25 +55,15 @@ public final class AgentFacts implements Facts.Registry {
   private final Scope scope;
   private final StoreView store;
   private final TimeSource time;
-  private final AgentReader reader;
   private final SignsOfLifeReader statuses;
   private final ActivityReader activities;
   private final Map<String, Optional<AgentInfo>> agents = new TreeMap<>();
+  private final Map<String, Biography> biographies = new HashMap<>();
   private final Set<Problem> problems = new LinkedHashSet<>();
-  private final List<AgentInfo> proposing = new ArrayList<>();
-  private final Map<String, GuestApplication> applications = new TreeMap<>();
-  private final Set<String> leaving = new HashSet<>();
+  private WholeRegistry whole;
   private @Nullable Set<String> names;
   private @Nullable Set<String> listed;
   private boolean namesAreOld;
-
-  /** The agents that are registered or have failed, by job or run and by name. */
-  private Map<Scope, Map<String, JobAgent>> parts = new HashMap<>();
-
-  // What areUnchanged compares, and what it has read.
-  private final Map<String, List<?>> states = new HashMap<>();
-  private final Map<String, Optional<Registration>> registrations = new HashMap<>();
-  private OptionalLong version = OptionalLong.empty();
 
   AgentFacts(
       Registries all, Scope scope, StoreView store, TimeSource time, SignsOfLifeReader statuses) {
@@ -97,28 +72,28 @@ public final class AgentFacts implements Facts.Registry {
     this.store = store;
     this.time = time;
     this.statuses = statuses;
-    this.reader = new AgentReader(store, time, scope);
     this.activities = new ActivityReader(store, time, scope);
+    this.whole = new WholeRegistry(scope);
+  }
+
+  Scope scope() {
+    return scope;
   }
 
   JournalName journal(String id) {
     return AgentJournals.in(scope).journal(id);
   }
 
-  /** Takes all agents, with their proposals and applications. */
+  public WholeRegistry whole() {
+    return whole;
+  }
+
+  /** Takes all agents. */
   void take(RegistrySurvey survey) {
     for (AgentInfo agent : survey.agents()) {
-      boolean present = !all.hasStopped(journal(agent.agentId()));
-      agents.put(agent.agentId(), present ? Optional.of(agent) : Optional.empty());
-      if (present && agent.proposal().isPresent()) {
-        proposing.add(agent);
-      }
-      all.application(journal(agent.agentId()), agent)
-          .ifPresent(it -> applications.put(agent.agentId(), it));
-      all.registration(journal(agent.agentId()))
-          .flatMap(Registration::guestPlace)
-          .filter(it -> it.standing() == TeamStanding.LEAVING && agent.liveness() != Liveness.DEAD)
-          .ifPresent(_ -> leaving.add(agent.agentId()));
+      Registration held = all.registration(journal(agent.agentId())).orElseThrow();
+      agents.put(agent.agentId(), held.stopped() ? Optional.empty() : Optional.of(agent));
+      whole.addRegistered(agent, held);
     }
     names = Set.copyOf(agents.keySet());
     survey.problems().stream().filter(problem -> !problem.unused()).forEach(problems::add);
@@ -127,55 +102,8 @@ public final class AgentFacts implements Facts.Registry {
   void continueFrom(AgentFacts earlier) {
     names = earlier.names;
     namesAreOld = true;
-    parts = earlier.parts;
-    proposing.addAll(earlier.proposing);
-    applications.putAll(earlier.applications);
-    leaving.addAll(earlier.leaving);
+    whole = earlier.whole;
     problems.addAll(earlier.problems);
-  }
-
-  /** Takes the registrations of one agent. Call this after {@link #take(RegistrySurvey)}. */
-  void take(String name, List<RegistrationPeriod> periods) {
-    for (JobAgent part :
-        JobAgent.of(name, scope, periods, agents.getOrDefault(name, Optional.empty()))) {
-      parts.computeIfAbsent(part.scope(), any -> new TreeMap<>()).putIfAbsent(name, part);
-    }
-  }
-
-  /** Returns the jobs or runs that have {@link #unfinishedIn unfinished agents}. */
-  public Set<Scope> scopes() {
-    return parts.keySet();
-  }
-
-  /**
-   * Returns at least a job's program, and those agents of a job or run that have not finished. Only
-   * a read of the whole registry finds them.
-   */
-  public List<JobAgent> unfinishedIn(Scope jobOrRun) {
-    return List.copyOf(parts.getOrDefault(jobOrRun, Map.of()).values());
-  }
-
-  /** Adds the failures of the agents that cleanups have removed since a time. */
-  public void recallRemovedSince(Instant since) {
-    List<JournalName> removed = new ArrayList<>();
-    Space space = AgentJournals.in(scope);
-    store
-        .readTombstones(space, store.tombstones(space))
-        .forEach((name, tombstone) -> {
-          try {
-            if (AgentJournals.KIND.decode(tombstone) instanceof AgentRecord.Head head
-                && head.at().filter(at -> at.wall().isBefore(since)).isEmpty()) {
-              removed.add(name);
-            }
-          } catch (DamagedRecordException | UnknownFormatException e) {
-            // The survey of the registry has reported it.
-          }
-        });
-    JournalReader<AgentRecord, AgentState> journals =
-        new JournalReader<>(AgentJournals.KIND, store.prefetchWithHistory(removed));
-    for (JournalName name : removed) {
-      take(name.id(), RegistrationPeriod.of(AgentJournals.readAll(journals, name)));
-    }
   }
 
   void note(Problem problem) {
@@ -193,27 +121,24 @@ public final class AgentFacts implements Facts.Registry {
   public Optional<Registration> registration(String id) {
     return agent(id)
         .flatMap(any -> all.registration(journal(id)))
-        .or(() -> history(id).last(Instant.MAX));
+        .or(() -> Facts.Registry.super.registration(id));
   }
 
   @Override
-  public AgentEnd end(String id) {
-    boolean registered = agent(id).isPresent();
-    // The history is read later than the agent, and may end with a registration that came since.
-    AgentHistory history = history(id);
-    return history.end(registered ? Instant.MAX : history.lastDeparture(), registered);
-  }
-
-  @Override
-  public ErrorDetail errorDetail(String id, Instant at) {
-    return history(id).errorDetail(at);
+  public Biography biography(String id) {
+    return biographies.computeIfAbsent(
+        id,
+        _ -> {
+          Optional<AgentInfo> probed = agent(id);
+          return all.biography(journal(id)).with(probed);
+        });
   }
 
   @Override
   public ErrorDetail printed(String id, Instant at) {
     return agent(id)
         .filter(it -> !Present.hasStartedSince(at, it))
-        .or(() -> at.equals(Instant.MAX) ? Optional.empty() : history(id).agent(id, at, agent(id)))
+        .or(() -> at.equals(Instant.MAX) ? Optional.empty() : biography(id).asOf(at).info())
         .map(it -> activities(id).printed(it, at))
         .orElse(ErrorDetail.NONE);
   }
@@ -235,11 +160,18 @@ public final class AgentFacts implements Facts.Registry {
 
   @Override
   public Optional<Sampled> sampleAtEnd(String id) {
-    return sampleBeforeEnd(id, Instant.MAX);
+    return sampleBeforeEnd(biography(id), Instant.MAX);
   }
 
-  Optional<Sampled> sampleBeforeEnd(String id, Instant then) {
-    return history(id).beforeEnd(then).flatMap(held -> activities(id).sample(id, held, then));
+  Optional<Sampled> sampleBeforeEnd(Biography agent, Instant then) {
+    return agent
+        .latestIfAny()
+        .flatMap(Start::beforeError)
+        .flatMap(held -> activities(agent.name()).sample(agent.name(), held, then));
+  }
+
+  ActivityReader activities() {
+    return activities;
   }
 
   ActivityReader activities(String id) {
@@ -250,19 +182,15 @@ public final class AgentFacts implements Facts.Registry {
   }
 
   @Override
-  public Optional<Moment> lastStatus(String id) {
-    return history(id).lastStatus(Instant.MAX);
-  }
-
-  @Override
-  public Optional<Instant> firstRegistration(String id) {
-    return history(id).changes().stream().findFirst().map(it -> it.at().wall());
-  }
-
-  @Override
   public boolean hasRejoinedSinceWorkingWith(String id, String departed) {
-    return agent(id).isPresent()
-        && history(id).hasLeftWithoutFailureSince(history(departed).lastRegistration());
+    if (agent(id).isEmpty()) {
+      return false;
+    }
+    Instant since = registration(departed).map(it -> it.since().wall()).orElse(Instant.MAX);
+    // A block that throws is deregistered, but has failed like any other agent.
+    return biography(id).starts().stream()
+        .anyMatch(it ->
+            it.thrown().isEmpty() && it.leftAt().filter(left -> !left.isBefore(since)).isPresent());
   }
 
   @Override
@@ -306,24 +234,14 @@ public final class AgentFacts implements Facts.Registry {
         .collect(Collectors.toSet());
   }
 
+  /** Returns whether the registry still has the names that were read, if any were. */
+  boolean hasSameNames() {
+    return names == null || names.equals(readNames());
+  }
+
   @Override
   public List<AgentInfo> proposing() {
-    return proposing;
-  }
-
-  boolean isApplicant(String id) {
-    return applications.containsKey(id);
-  }
-
-  /** Adds a team's applicants and leaving guests. Only a read of the whole registry finds them. */
-  Team withWishes(Team team) {
-    return team.withWishes(
-        applications.entrySet().stream()
-            .filter(it -> it.getValue().phases().equals(team.phases()))
-            .map(Map.Entry::getKey)
-            .filter(it -> assignment(it).flatMap(Assignment::run).equals(team.scope().run()))
-            .toList(),
-        leaving);
+    return whole.proposing();
   }
 
   @Override
@@ -331,79 +249,13 @@ public final class AgentFacts implements Facts.Registry {
     return List.copyOf(problems);
   }
 
-  /** Returns whether the same queries would lead to the same causes. Heartbeats change none. */
-  boolean areUnchanged() {
-    OptionalLong before = version;
-    version = store.version(AgentJournals.in(scope).kind());
-    boolean written = version.isEmpty() || !version.equals(before);
-    if (written) {
-      registrations.clear();
-    }
-    SignsOfLifeReader now = new SignsOfLifeReader(store);
-    for (Map.Entry<String, List<?>> asked : states.entrySet()) {
-      if (!asked.getValue().equals(state(info(asked.getKey(), now)))) {
-        return false;
-      }
-    }
-    return (!written || names == null || names.equals(readNames())) && activities.areUnchanged();
-  }
-
-  private Optional<AgentInfo> info(String id, SignsOfLifeReader sessions) {
-    return all.read(
-        List.of(journal(id)),
-        () ->
-            registrations
-                .computeIfAbsent(id, reader::registration)
-                .filter(held -> !held.stopped())
-                .flatMap(held -> reader.info(id, held, sessions)),
-        Optional.empty());
-  }
-
   /** Returns the agents that a diagnosis has asked about. */
-  Set<String> asked() {
-    return agents.keySet();
+  Map<String, Optional<AgentInfo>> asked() {
+    return agents;
   }
 
-  /** Notes the states of the agents that were asked about, for {@link #areUnchanged}. */
-  void remember() {
-    agents.forEach((id, agent) -> states.put(id, state(agent)));
-  }
-
-  private List<?> state(Optional<AgentInfo> agent) {
-    return agent
-        .<List<?>>map(it ->
-            List.of(
-                it.registeredAt(),
-                it.liveness(),
-                it.status(),
-                it.needs(),
-                it.waitingAt(),
-                isStopped(it)))
-        .orElse(List.of());
-  }
-
-  /**
-   * Returns the agents of a generation that arrived from several running processes, with these
-   * processes, such as {@code pid 42 on host}.
-   */
-  Map<String, List<String>> duplicates(Generation generation) {
-    if (!generation.hasRepeatedArrivals()) {
-      return Map.of();
-    }
-    Map<String, Set<String>> sessions = new TreeMap<>();
-    for (Arrive claim : generation.claims()) {
-      claim
-          .session()
-          .ifPresent(its -> sessions.computeIfAbsent(claim.agent(), a -> new TreeSet<>()).add(its));
-    }
-    Map<String, List<String>> duplicates = new TreeMap<>();
-    sessions.forEach((agent, its) -> {
-      List<String> living = its.size() < 2 ? List.of() : statuses.ofArrivals().living(its);
-      if (living.size() > 1) {
-        duplicates.put(agent, living);
-      }
-    });
-    return duplicates;
+  ArrivalProcesses arrivals() {
+    return statuses.ofArrivals();
   }
 
   @Override
@@ -456,14 +308,14 @@ public final class AgentFacts implements Facts.Registry {
   }
 
   /**
-   * Returns the last sign of life in a registration: its last record, or a later heartbeat if the
-   * store still has the session that noted it.
+   * Returns the last sign of life in a start: its last record, or a later heartbeat if the store
+   * still has the session that noted it.
    */
-  public Moment lastSign(String id, RegistrationPeriod period) {
-    Registration held = period.last();
+  Moment lastSign(String id, Start start) {
+    Registration held = start.last();
     Moment last = statuses.of(id, held).lastSeen(held);
     // The last change may be the head of a rotated journal, which has an older time.
-    for (AgentState.Change change : period.changes()) {
+    for (AgentState.Change change : start.changes()) {
       if (change.at().elapsedUntil(last).isZero()) {
         last = change.at();
       }
@@ -471,30 +323,7 @@ public final class AgentFacts implements Facts.Registry {
     return last;
   }
 
-  /** Returns an agent with all its registrations, including those in the history. */
-  public Optional<JobAgent> latest(String id) {
-    Optional<AgentInfo> info = agent(id);
-    List<RegistrationPeriod> periods = history(id).periods();
-    return periods.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new JobAgent(id, scope, periods, info));
-  }
-
-  int deathsInARow(String id) {
-    Optional<AgentInfo> now = agent(id);
-    return RegistrationPeriod.deathsInARow(history(id).periods(), now);
-  }
-
   boolean isDead(String session) {
-    return statuses.ofArrivals().isDead(session);
-  }
-
-  @Override
-  public List<AgentExit> exits(String id) {
-    return all.exits(journal(id));
-  }
-
-  AgentHistory history(String id) {
-    return all.history(journal(id));
+    return arrivals().isDead(session);
   }
 }

@@ -1,6 +1,8 @@
 package io.agentsync.internal.evidence;
 
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
@@ -12,7 +14,7 @@ import java.util.Optional;
  * What the diagnoses of a remote store have read from the journals of agents that stay the same.
  */
 record AgentMemory(
-    VersionCache<Optional<Registration>> registrations, VersionCache<AgentHistory> histories) {
+    VersionCache<Optional<Registration>> registrations, VersionCache<Biography> biographies) {
 
   static AgentMemory of(StoreView store, TimeSource time) {
     return new AgentMemory(
@@ -21,6 +23,6 @@ record AgentMemory(
             (from, name) ->
                 new AgentReader(from, time, SyncSpaces.scopeOf(name.space()))
                     .registration(name.id())),
-        new VersionCache<>(store::prefetchWithHistory, AgentHistory::read));
+        new VersionCache<>(store::prefetchWithHistory, AgentJournals::wholeBiography));
   }
 }

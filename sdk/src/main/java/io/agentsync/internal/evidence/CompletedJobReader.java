@@ -2,20 +2,16 @@ package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
-import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.judge.CompletedJob;
 import io.agentsync.internal.judge.JobFacts;
 import io.agentsync.internal.judge.JobWait;
-import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.RegistrationPeriod;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
-import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
@@ -23,12 +19,9 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
@@ -43,7 +36,7 @@ public record CompletedJobReader(JournalStore store, TimeSource time, Scope job)
   public Optional<CompletedJob> foundBy(String agent) {
     try {
       // The agents come first, because one that has ended has nothing to add to the waits.
-      List<JobAgent> agents = agents();
+      List<Biography> agents = agents();
       return CompletedJob.foundBy(agent, new JobFacts(false, false, waits(), agents));
     } catch (StoreException e) {
       ignore(e);
@@ -54,8 +47,8 @@ public record CompletedJobReader(JournalStore store, TimeSource time, Scope job)
   /** Returns the directories in which some agents were ever started, without reading the job. */
   public Set<String> directoriesOf(Collection<String> agents) {
     try {
-      return periods(agents.stream().map(AgentJournals.in(job)::journal).toList()).values().stream()
-          .flatMap(List::stream)
+      return read(agents.stream().map(AgentJournals.in(job)::journal).toList()).stream()
+          .flatMap(it -> it.starts().stream())
           .flatMap(it -> it.directory().stream())
           .collect(Collectors.toSet());
     } catch (StoreException e) {
@@ -72,32 +65,17 @@ public record CompletedJobReader(JournalStore store, TimeSource time, Scope job)
         .debug("Job {} cannot be read.", job.id(), failure);
   }
 
-  private List<JobAgent> agents() {
+  private List<Biography> agents() {
     StoreView view = StoreView.of(store);
-    Map<String, List<RegistrationPeriod>> periods =
-        periods(AgentJournals.all(view, job, stray -> {}));
-    Map<String, Registration> standing = new HashMap<>();
-    periods.forEach((name, own) ->
-        own.stream()
-            .filter(RegistrationPeriod::current)
-            .forEach(it -> standing.put(name, it.last())));
-    Map<String, AgentInfo> infos =
-        new AgentReader(view, time, job).infos(standing, new SignsOfLifeReader(view));
-    List<JobAgent> agents = new ArrayList<>();
-    periods.forEach((name, own) ->
-        agents.addAll(JobAgent.of(name, job, own, Optional.ofNullable(infos.get(name)))));
-    return agents;
+    return new AgentReader(view, time).probe(read(AgentJournals.all(view, job, stray -> {})));
   }
 
-  private Map<String, List<RegistrationPeriod>> periods(Collection<JournalName> agents) {
-    var reader = new JournalReader<>(AgentJournals.KIND, StoreView.of(store).prefetch(agents));
-    Map<String, List<RegistrationPeriod>> periods = new TreeMap<>();
-    for (JournalName agent : agents) {
-      reader
-          .read(agent)
-          .ifPresent(it -> periods.put(agent.id(), RegistrationPeriod.of(List.of(it.state()))));
-    }
-    return periods;
+  private List<Biography> read(Collection<JournalName> agents) {
+    StoreView batch = StoreView.of(store).prefetch(agents);
+    return agents.stream()
+        .map(it -> AgentJournals.biography(batch, it))
+        .filter(it -> !it.isEmpty())
+        .toList();
   }
 
   private List<JobWait> waits() {

@@ -18,7 +18,7 @@ import io.agentsync.internal.judge.JobFacts;
 import io.agentsync.internal.judge.JobJudge;
 import io.agentsync.internal.judge.JobVerdict;
 import io.agentsync.internal.judge.JobWait;
-import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
@@ -244,7 +244,7 @@ public final class Diagnoser {
     List<Gather> gathers =
         subjects.stream().flatMap(it -> it.decisive().gather().stream()).toList();
     // Outside jobs and runs, nothing ties an agent to a gather.
-    List<JobAgent> own = scope.run().isPresent() ? unfinishedAgents(scope) : List.of();
+    List<Biography> own = scope.run().isPresent() ? unfinishedAgents(scope) : List.of();
     return new LostLead(gather, gathers, own, agents.died(gather))
         .explain(name.id(), scope, now.wall());
   }
@@ -255,8 +255,8 @@ public final class Diagnoser {
   }
 
   /** Returns at least those agents of a job or run that have not finished. */
-  public List<JobAgent> unfinishedAgents(Scope scope) {
-    return agents.unfinishedIn(scope);
+  public List<Biography> unfinishedAgents(Scope scope) {
+    return agents.whole().unfinishedIn(scope);
   }
 
   /**
@@ -439,7 +439,7 @@ public final class Diagnoser {
 
   /** Copies of a lead share its outcome, and do no harm (G-3). */
   private Map<String, List<String>> duplicates(Generation wait) {
-    return wait instanceof Gather ? Map.of() : agents.duplicates(wait);
+    return wait instanceof Gather ? Map.of() : agents.arrivals().duplicates(wait);
   }
 
   Facts facts(Subject subject, boolean cleanedUp) {

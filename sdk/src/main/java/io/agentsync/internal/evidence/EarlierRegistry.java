@@ -1,10 +1,9 @@
 package io.agentsync.internal.evidence;
 
-import io.agentsync.internal.diagnosis.facts.AgentExit;
 import io.agentsync.internal.diagnosis.facts.Facts;
-import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.AgentProcess;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
@@ -15,23 +14,38 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
  * The registry as it was at an earlier time. A death has no time unless it was recorded, so an
  * agent also counts as dead if it has been killed, and has sent no heartbeat since then.
- *
- * @param deserted whether no agent was waiting any more, in which case the same goes for every
- *     agent that is dead now
  */
-record EarlierRegistry(AgentFacts now, Instant then, boolean deserted) implements Facts.Registry {
+final class EarlierRegistry implements Facts.Registry {
+  private final AgentFacts now;
+  private final Instant then;
+  private final Map<String, Biography> biographies = new HashMap<>();
+
+  /** Whether no agent was waiting any more. Then the same goes for every agent that is dead now. */
+  private final boolean deserted;
+
+  EarlierRegistry(AgentFacts now, Instant then, boolean deserted) {
+    this.now = now;
+    this.then = then;
+    this.deserted = deserted;
+  }
+
+  @Override
+  public Biography biography(String id) {
+    return biographies.computeIfAbsent(id, _ -> now.biography(id).asOf(then));
+  }
 
   @Override
   public Optional<AgentInfo> agent(String id) {
-    Optional<AgentInfo> present = now.agent(id);
-    return isDeadAndUnseen(id) ? present : now.history(id).agent(id, then, present);
+    return isDeadAndUnseen(id) ? now.agent(id) : biography(id).info();
   }
 
   private boolean isDeadAndUnseen(String id) {
@@ -56,32 +70,12 @@ record EarlierRegistry(AgentFacts now, Instant then, boolean deserted) implement
   public boolean mayHaveDiedLater(String id) {
     return !deserted
         && isDeadAndUnseen(id)
-        && registration(id).filter(AgentHistory::showsDeath).isEmpty();
-  }
-
-  @Override
-  public Optional<Moment> lastStatus(String id) {
-    return now.history(id).lastStatus(then);
+        && registration(id).filter(Registration::showsDeath).isEmpty();
   }
 
   @Override
   public Optional<Instant> firstRegistration(String id) {
     return now.firstRegistration(id);
-  }
-
-  @Override
-  public Optional<Registration> registration(String id) {
-    return now.history(id).last(then);
-  }
-
-  @Override
-  public AgentEnd end(String id) {
-    return now.history(id).end(then, agent(id).isPresent());
-  }
-
-  @Override
-  public ErrorDetail errorDetail(String id, Instant at) {
-    return now.history(id).errorDetail(at.isBefore(then) ? at : then);
   }
 
   @Override
@@ -91,33 +85,26 @@ record EarlierRegistry(AgentFacts now, Instant then, boolean deserted) implement
 
   @Override
   public Optional<AgentActivity> activity(String id) {
-    Optional<Registration> held = now.history(id).registration(then);
+    Optional<Registration> held = biography(id).registration();
     return agent(id).flatMap(agent -> held.map(it -> now.activities(id).asOf(then, agent, it)));
   }
 
   @Override
   public List<Moment> moments(String id) {
-    return now.history(id)
-        .registration(then)
+    return biography(id)
+        .registration()
         .map(held -> now.activities(id).momentsAsOf(then, id, held))
         .orElse(List.of());
   }
 
   @Override
   public Optional<Sampled> sample(String id) {
-    return now.history(id)
-        .registration(then)
-        .flatMap(held -> now.activities(id).sample(id, held, then));
+    return biography(id).registration().flatMap(held -> now.activities(id).sample(id, held, then));
   }
 
   @Override
   public Optional<Sampled> sampleAtEnd(String id) {
-    return now.sampleBeforeEnd(id, then);
-  }
-
-  @Override
-  public List<AgentExit> exits(String id) {
-    return now.exits(id).stream().filter(it -> !it.ended().isAfter(then)).toList();
+    return now.sampleBeforeEnd(biography(id), then);
   }
 
   @Override

@@ -1,8 +1,8 @@
 package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.judge.JobWait;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Ending;
-import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Moment;
@@ -33,9 +33,9 @@ record JobSilence(Scope job, AgentFacts agents, Moment now) {
 
   Optional<HealthProblem> find(Supplier<List<JobWait>> ofJob) {
     List<AgentInfo> running =
-        agents.unfinishedIn(job).stream()
+        agents.whole().unfinishedIn(job).stream()
             .filter(it -> it.ending() instanceof Ending.Running)
-            .map(JobAgent::info)
+            .map(Biography::info)
             .flatMap(Optional::stream)
             .filter(it -> it.status() != AgentStatus.INACTIVE)
             .toList();
@@ -46,7 +46,8 @@ record JobSilence(Scope job, AgentFacts agents, Moment now) {
             .sorted(Comparator.comparing(it -> !it.agentId().equals(Programs.AGENT)))
             .toList();
     // An applicant to a team is waiting, although no wait shows it.
-    if (programs.isEmpty() || running.stream().anyMatch(it -> agents.isApplicant(it.agentId()))) {
+    if (programs.isEmpty()
+        || running.stream().anyMatch(it -> agents.whole().isApplicant(it.agentId()))) {
       return Optional.empty();
     }
     List<JobWait> waits = ofJob.get();

@@ -91,15 +91,15 @@ record ProgramDeath(WaitStatus point, AgentFacts agents) {
     if (stage.workers().size() == 1) {
       // The tool registers no lead for a step.
       String only = stage.workers().iterator().next();
-      return new Deaths(agents.deathsInARow(only), Optional.of(List.copyOf(running)));
+      return new Deaths(agents.biography(only).deathsInARow(), Optional.of(List.copyOf(running)));
     }
-    int inARow = agents.deathsInARow(stage.lead());
+    int inARow = agents.biography(stage.lead()).deathsInARow();
     if (inARow < 2 || running.size() > MOST_COMPARED) {
       return new Deaths(inARow, Optional.empty());
     }
     // The earliest deaths may have had other reasons, and other workers.
     Map<String, Integer> ofWorkers = new TreeMap<>();
-    running.forEach(it -> ofWorkers.put(it, Math.min(inARow, agents.deathsInARow(it))));
+    running.forEach(it -> ofWorkers.put(it, Math.min(inARow, agents.biography(it).deathsInARow())));
     int most = ofWorkers.values().stream().max(Comparator.naturalOrder()).orElse(0);
     if (most < 2) {
       return new Deaths(inARow, Optional.of(List.of()));

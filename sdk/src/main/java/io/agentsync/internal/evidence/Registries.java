@@ -1,12 +1,13 @@
 package io.agentsync.internal.evidence;
 
-import io.agentsync.internal.diagnosis.facts.AgentExit;
 import io.agentsync.internal.follow.ActivityJournals;
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.SignsOfLifeReader;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.internal.registry.ReportedProgress;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
@@ -33,7 +34,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -69,11 +69,12 @@ public final class Registries {
   private final AgentMemory memory;
   private final AgentReader reader;
   private final SignsOfLifeReader statuses;
-  private final AgentExits exits;
+
   private final Map<Scope, AgentFacts> facts = new HashMap<>();
   private final Map<Scope, RegistrySurvey> surveys = new HashMap<>();
   private final Map<JournalName, Registration> registrations = new HashMap<>();
-  private final Map<JournalName, AgentHistory> histories = new HashMap<>();
+  private final Map<JournalName, Biography> biographies = new HashMap<>();
+  private final Map<Scope, RegistryChanges> changes = new HashMap<>();
   private final Map<JournalName, Long> versions = new HashMap<>();
 
   /** The agents that were read in groups, whether or not a diagnosis has asked about them. */
@@ -97,7 +98,6 @@ public final class Registries {
     this.memory = memory;
     this.reader = new AgentReader(store, time);
     this.statuses = new SignsOfLifeReader(store);
-    this.exits = new AgentExits(store);
   }
 
   /** Takes the agents that a waiting process has created, which only that process knows. */
@@ -138,24 +138,27 @@ public final class Registries {
             .filter(it -> !surveys.containsKey(it))
             .toList();
     if (!unread.isEmpty()) {
-      Map<JournalName, List<RegistrationPeriod>> unfinished = new HashMap<>();
+      List<Biography> unfinished = new ArrayList<>();
       reader
           .surveys(
               unread,
               omitted,
               (name, journal) -> {
                 journal.registration().ifPresent(held -> registrations.put(name, held));
-                List<RegistrationPeriod> periods = RegistrationPeriod.of(List.of(journal));
+                Biography agent = AgentJournals.biography(name, List.of(journal));
                 if (name.id().equals(Programs.AGENT)
-                    || !periods.stream().allMatch(it -> it.hasFinished() && it.stop().isEmpty())) {
-                  unfinished.put(name, periods);
+                    || !agent.starts().stream().allMatch(it -> it.ending().isDone())) {
+                  unfinished.add(agent);
                 }
               })
           .forEach((scope, survey) -> {
             surveys.put(scope, survey);
             in(scope).take(survey);
           });
-      unfinished.forEach((name, periods) -> in(name.space()).take(name.id(), periods));
+      for (Biography agent : unfinished) {
+        AgentFacts registry = in(agent.scope());
+        registry.whole().addUnfinished(agent.with(registry.agent(agent.name())));
+      }
     }
     return this;
   }
@@ -208,6 +211,9 @@ public final class Registries {
   /** Announces the agents that are likely to be asked about. */
   public void prefetch(Collection<ScopedName> agents) {
     List<JournalName> names = agents.stream().map(it -> in(it.scope()).journal(it.id())).toList();
+    if (expected.containsAll(names)) {
+      return;
+    }
     store
         .readAhead(() -> readGroup(names))
         .ifPresent(found -> {
@@ -215,6 +221,16 @@ public final class Registries {
           expected.addAll(names);
           store.prefetch(activityJournalsOf(agents));
         });
+  }
+
+  /** Returns all starts of an agent, including those in the history. */
+  public Biography biography(ScopedName agent) {
+    return in(agent.scope()).biography(agent.id());
+  }
+
+  /** See {@link AgentFacts#lastSign}. */
+  public Moment lastSign(ScopedName agent, Start start) {
+    return in(agent.scope()).lastSign(agent.id(), start);
   }
 
   /** Returns the activities of agents that have been read, without reading the agents again. */
@@ -229,33 +245,29 @@ public final class Registries {
     return new Activities(found, Sleeps.between(moments, time.now()));
   }
 
-  /** Returns the crashes of some agents at or after a time, without the agents that have none. */
+  /**
+   * Returns the crashes of some agents at or after a time, without the agents that have none.
+   *
+   * @param lastArrivals by session
+   */
   public List<Crashes> crashes(
       List<ScopedName> agents, Instant since, Map<String, Instant> lastArrivals) {
-    Map<ScopedName, CrashHistory> found = new LinkedHashMap<>();
-    for (ScopedName agent : agents) {
-      AgentFacts registry = in(agent.scope());
-      read(
-              List.of(registry.journal(agent.id())),
-              () -> Optional.of(new CrashHistory(registry, statuses, agent.id(), since)),
-              Optional.<CrashHistory>empty())
-          .ifPresent(it -> found.put(agent, it));
-    }
+    CrashTimes times = new CrashTimes(statuses, since, lastArrivals);
     if (!store.onOneMachine()) {
-      statuses.prefetchAgents(
-          found.values().stream().flatMap(it -> it.undated().stream()).toList());
+      statuses.prefetchAgents(agents.stream().flatMap(it -> times.toProbe(biography(it))).toList());
     }
     List<Crashes> crashes = new ArrayList<>();
-    found.forEach((agent, history) -> {
-      List<Instant> times =
+    for (ScopedName agent : agents) {
+      AgentFacts registry = in(agent.scope());
+      List<Instant> found =
           read(
-              List.of(in(agent.scope()).journal(agent.id())),
-              () -> history.times(lastArrivals),
+              List.of(registry.journal(agent.id())),
+              () -> times.of(registry, agent.id()),
               List.of());
-      if (!times.isEmpty()) {
-        crashes.add(new Crashes(agent, times));
+      if (!found.isEmpty()) {
+        crashes.add(new Crashes(agent, found));
       }
-    });
+    }
     return crashes;
   }
 
@@ -283,7 +295,7 @@ public final class Registries {
    * Returns whether an agent that has been read is a stopped command, which a diagnosis takes for
    * deregistered.
    */
-  boolean hasStopped(JournalName name) {
+  private boolean hasStopped(JournalName name) {
     return registration(name).filter(Registration::stopped).isPresent();
   }
 
@@ -323,7 +335,7 @@ public final class Registries {
   }
 
   /** Returns the application of an agent that has been read, unless it is no longer running. */
-  Optional<GuestApplication> application(JournalName name, AgentInfo agent) {
+  private Optional<GuestApplication> application(JournalName name, AgentInfo agent) {
     Registration held = registrations.get(name);
     if (held == null || agent.liveness() == Liveness.DEAD) {
       return Optional.empty();
@@ -337,39 +349,40 @@ public final class Registries {
     return expected.contains(name);
   }
 
-  AgentHistory history(JournalName name) {
-    if (expected.contains(name) && !histories.containsKey(name)) {
+  /** Returns what the journals alone tell. An agent that cannot be read has no starts. */
+  Biography biography(JournalName name) {
+    if (expected.contains(name) && !biographies.containsKey(name)) {
       read(
               expected,
-              () -> memory.histories().read(expected, versions),
-              Map.<JournalName, Supplier<AgentHistory>>of())
-          .forEach((each, result) ->
-              histories.put(each, read(List.of(each), result, new AgentHistory())));
+              () -> memory.biographies().read(expected, versions),
+              Map.<JournalName, Supplier<Biography>>of())
+          .forEach((each, result) -> biographies.put(each, readBiography(each, result)));
     }
-    return histories.computeIfAbsent(
-        name, any -> read(List.of(name), () -> AgentHistory.read(store, name), new AgentHistory()));
+    return biographies.computeIfAbsent(
+        name, _ -> readBiography(name, () -> AgentJournals.wholeBiography(store, name)));
   }
 
-  List<AgentExit> exits(JournalName name) {
-    return read(List.of(name), () -> exits.in(history(name).changes()), List.of());
+  private Biography readBiography(JournalName name, Supplier<Biography> reading) {
+    return read(List.of(name), reading, AgentJournals.biography(name, List.of()));
   }
 
   /** Returns the agents that a diagnosis has asked about. */
   Set<ScopedName> asked() {
     Set<ScopedName> asked = new HashSet<>();
-    facts.forEach((scope, its) -> its.asked().forEach(id -> asked.add(new ScopedName(id, scope))));
+    facts.forEach(
+        (scope, its) -> its.asked().keySet().forEach(id -> asked.add(new ScopedName(id, scope))));
     return asked;
   }
 
   /** Notes the states of the agents that were asked about, for {@link #areUnchanged}. */
   void remember() {
-    facts.values().forEach(AgentFacts::remember);
+    facts.forEach((scope, its) -> changes.put(scope, new RegistryChanges(this, its, store, time)));
   }
 
   /** Returns whether the same queries would lead to the same causes. Heartbeats change none. */
   boolean areUnchanged() {
     return facts.size() <= MOST_COMPARED
-        && facts.values().stream().allMatch(AgentFacts::areUnchanged)
+        && changes.values().stream().allMatch(RegistryChanges::areNone)
         && statuses.areUnchanged();
   }
 

@@ -41,7 +41,7 @@ public final class Teams {
         }
         Team team = Team.of(subject.scope(), phases, barriers);
         boolean running = team.everyone().stream().anyMatch(it -> runs(it, team.scope(), agents));
-        byPhases.put(phases, agents.withWishes(running ? team : team.stopped()));
+        byPhases.put(phases, agents.whole().withWishes(running ? team : team.stopped()));
       }
     }
   }
@@ -73,7 +73,7 @@ public final class Teams {
         .filter(it -> !it.isEmpty())
         .distinct()
         .map(it -> Team.of(scope, it, removed))
-        .map(agents::withWishes)
+        .map(agents.whole()::withWishes)
         .toList();
   }
 

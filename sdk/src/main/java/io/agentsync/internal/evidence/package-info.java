@@ -5,6 +5,8 @@
  * <ul>
  *   <li>{@code Diagnoser} assembles the facts from {@code Subject} (one sync point), {@code
  *       RelatedSyncPoints} (other sync points) and {@code AgentFacts} (the registry).
+ *   <li>{@code Registries} reads each agent once, {@code WholeRegistry} has what only a read of all
+ *       agents finds, and {@code RegistryChanges} notices when they have to be read again.
  *   <li>{@code EndedWaits} explains the waits that have failed.
  *   <li>{@code Hindsight} and {@code EarlierRegistry} reconstruct a cause that was not stored.
  *   <li>{@code WaitEvidence} confirms an alarm before it is reported.

@@ -3,9 +3,11 @@ package io.agentsync.internal.follow;
 import io.agentsync.internal.codec.AgentRecordCodec;
 import io.agentsync.internal.codec.DamagedRecordException;
 import io.agentsync.internal.codec.UnknownFormatException;
+import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentRecord.Head;
 import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
@@ -64,16 +66,27 @@ public enum AgentJournals implements JournalKind<AgentRecord, AgentState> {
     return names;
   }
 
-  /** Returns the archived journals of an agent and its current one, oldest first. */
-  public static List<AgentState> readAll(
-      JournalReader<AgentRecord, AgentState> reader, JournalName agent) {
+  /** Returns what some journals of an agent, oldest first, tell about it. */
+  public static Biography biography(JournalName agent, List<AgentState> journals) {
+    return Biography.of(
+        agent.id(), SyncSpaces.scopeOf(agent.space()), journals, ProcessTable::life);
+  }
+
+  /** Reads only the current journal of an agent. */
+  public static Biography biography(StoreView store, JournalName agent) {
+    var current = new JournalReader<>(KIND, store).read(agent);
+    return biography(agent, current.isEmpty() ? List.of() : List.of(current.get().state()));
+  }
+
+  /** Reads the archived journals of an agent too. */
+  public static Biography wholeBiography(StoreView store, JournalName agent) {
     List<AgentState> journals = new ArrayList<>();
-    reader
+    new JournalReader<>(KIND, store)
         .readAll(agent, past -> journals.add(past.state()))
         .ifPresent(present -> journals.add(present.state()));
     // Do not sort by epoch, which starts again at 1 once a cleanup has deleted the agent's
     // tombstone.
-    return journals;
+    return biography(agent, journals);
   }
 
   @Override

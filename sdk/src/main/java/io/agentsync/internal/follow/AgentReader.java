@@ -2,6 +2,7 @@ package io.agentsync.internal.follow;
 
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife;
 import io.agentsync.internal.thread.Threads;
@@ -262,7 +263,23 @@ public final class AgentReader {
     return found;
   }
 
-  /** Does the same for the agents of any registries. */
+  /** Adds to some biographies what has become of the agents that are still registered. */
+  public List<Biography> probe(Collection<Biography> agents) {
+    Map<JournalName, Registration> standing = new HashMap<>();
+    for (Biography agent : agents) {
+      agent.registration().ifPresent(it -> standing.put(journalOf(agent), it));
+    }
+    Map<JournalName, AgentInfo> infos = infosByName(standing, new SignsOfLifeReader(store));
+    return agents.stream()
+        .map(it -> it.with(Optional.ofNullable(infos.get(journalOf(it)))))
+        .toList();
+  }
+
+  private static JournalName journalOf(Biography agent) {
+    return AgentJournals.of(agent.scope(), agent.name());
+  }
+
+  /** Does the same as {@link #infos} for the agents of any registries. */
   public Map<JournalName, AgentInfo> infosByName(
       Map<JournalName, Registration> standing, SignsOfLifeReader statuses) {
     return confirmed(standing, statuses, MOST_CONFIRMATIONS);

@@ -1,10 +1,16 @@
 package io.agentsync.internal.follow;
 
 import io.agentsync.internal.registry.SignsOfLife.SessionLife;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.SessionInfo;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Decides whether the process of an arrival is alive. An arrival names the session in which it was
@@ -41,6 +47,27 @@ public final class ArrivalProcesses {
         .distinct()
         .map(session -> sessions.process(session).orElse("session " + session))
         .toList();
+  }
+
+  /** Returns the agents of a generation that arrived from several running processes, with these. */
+  public Map<String, List<String>> duplicates(Generation generation) {
+    if (!generation.hasRepeatedArrivals()) {
+      return Map.of();
+    }
+    Map<String, Set<String>> byAgent = new TreeMap<>();
+    for (Arrive claim : generation.claims()) {
+      claim
+          .session()
+          .ifPresent(its -> byAgent.computeIfAbsent(claim.agent(), _ -> new TreeSet<>()).add(its));
+    }
+    Map<String, List<String>> duplicates = new TreeMap<>();
+    byAgent.forEach((agent, its) -> {
+      List<String> living = its.size() < 2 ? List.of() : living(its);
+      if (living.size() > 1) {
+        duplicates.put(agent, living);
+      }
+    });
+    return duplicates;
   }
 
   /**

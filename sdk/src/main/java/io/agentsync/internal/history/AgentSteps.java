@@ -2,7 +2,7 @@ package io.agentsync.internal.history;
 
 import io.agentsync.internal.registry.AgentState.Change;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.RegistrationPeriod;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.report.JobStory.Span;
@@ -16,11 +16,11 @@ public final class AgentSteps {
 
   private AgentSteps() {}
 
-  public static List<Span> of(RegistrationPeriod period, String agent, Instant until) {
+  public static List<Span> of(Start start, String agent, Instant until) {
     List<Span> steps = new ArrayList<>();
     Span step = null;
-    for (Change change : period.changes()) {
-      Registration held = change.registration().orElseThrow();
+    for (Change change : start.changes()) {
+      Registration held = change.held();
       Instant at = change.at().wall();
       boolean queued =
           held.action().isEmpty() && held.profile().metadata().containsKey(AgentInfo.QUEUED);

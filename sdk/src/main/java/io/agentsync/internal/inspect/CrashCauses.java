@@ -1,6 +1,7 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.inspect.AgentPeriods.Period;
+import io.agentsync.internal.evidence.Registries;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.report.ChargedWait;
@@ -8,14 +9,12 @@ import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 
 /** Adds to the waits without a known cause that an awaited agent was restarted after a crash. */
-record CrashCauses(AgentPeriods periods) {
+record CrashCauses(Registries agents) {
 
   List<ChargedWait> addedTo(List<ChargedWait> waits) {
-    periods.prefetch(waits.stream().flatMap(it -> suspectsOf(it).stream()).toList());
+    agents.prefetch(waits.stream().flatMap(it -> suspectsOf(it).stream()).toList());
     return waits.stream().map(this::withCrash).toList();
   }
 
@@ -30,12 +29,11 @@ record CrashCauses(AgentPeriods periods) {
     Instant began = wait.heading().began();
     Instant ended = wait.heading().ended().filter(began::isBefore).orElse(began);
     for (ScopedName agent : suspectsOf(wait)) {
-      NavigableMap<Instant, Period> all = periods.of(agent);
-      for (Instant restart : all.subMap(began, false, ended, true).keySet()) {
-        Map.Entry<Instant, Period> before = all.lowerEntry(restart);
-        if (before != null && before.getValue().ending().isFailure()) {
-          boolean died = before.getValue().ending() instanceof Ending.Died;
-          return wait.because(died ? CauseKind.DIED : CauseKind.FAILED);
+      Biography life = agents.biography(agent);
+      for (int next = Math.max(1, life.countBy(began)); next < life.countBy(ended); next++) {
+        Ending before = life.starts().get(next - 1).ending();
+        if (before.isCrash()) {
+          return wait.because(before instanceof Ending.Died ? CauseKind.DIED : CauseKind.FAILED);
         }
       }
     }

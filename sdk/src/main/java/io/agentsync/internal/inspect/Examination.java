@@ -10,7 +10,7 @@ import io.agentsync.internal.evidence.WaitEvidence;
 import io.agentsync.internal.inspect.SubjectReader.InSpace;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.Application;
-import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
@@ -125,11 +125,9 @@ public final class Examination {
   }
 
   /** Returns some agents with their earlier registrations, without those that never had any. */
-  public List<JobAgent> withHistories(List<ScopedName> names) {
+  public List<Biography> withHistories(List<ScopedName> names) {
     agents.prefetch(names);
-    return names.stream()
-        .flatMap(it -> agents.in(SyncSpaces.syncPoints(it.scope())).latest(it.id()).stream())
-        .toList();
+    return names.stream().map(agents::biography).filter(it -> !it.isEmpty()).toList();
   }
 
   /** Measures how long the machine has slept since some events. */

@@ -120,10 +120,10 @@ public final class StatisticsCollector {
   /** Reads all journals, and charges the waits that are open or have ended since a time. */
   public WaitHistory takeWithCosts(Instant from) {
     CostTally tally = new CostTally(from);
-    AgentPeriods periods = new AgentPeriods(new Registries(store, time));
+    Registries agents = new Registries(store, time);
     boolean cut =
         charge(
-            new WaiterLives(store, this::session, records, periods),
+            new WaiterLives(store, this::session, records, agents),
             tally::add,
             false,
             it -> add(it, from));
@@ -133,7 +133,7 @@ public final class StatisticsCollector {
             costs.byAgent(),
             costs.syncPoints(),
             costs.costliest(),
-            new CrashCauses(periods).addedTo(costs.longest()),
+            new CrashCauses(agents).addedTo(costs.longest()),
             cut),
         List.of());
   }
@@ -185,8 +185,7 @@ public final class StatisticsCollector {
         };
     boolean cut =
         charge(
-            new WaiterLives(
-                store, noTraces, records, new AgentPeriods(new Registries(store, time))),
+            new WaiterLives(store, noTraces, records, new Registries(store, time)),
             costs::add,
             true,
             waits::add);

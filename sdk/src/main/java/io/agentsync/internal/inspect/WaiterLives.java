@@ -1,13 +1,15 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.history.WaitCharges.LastSign;
 import io.agentsync.internal.history.WaitCharges.Waiter;
-import io.agentsync.internal.inspect.AgentPeriods.Period;
 import io.agentsync.internal.registry.AgentLiveness;
+import io.agentsync.internal.registry.AgentState.Change;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.RegistrationPeriod;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.SessionInfo;
@@ -18,7 +20,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -35,7 +36,7 @@ final class WaiterLives {
   private final StoreView store;
   private final Function<String, Optional<SessionInfo>> sessions;
   private final SessionRecords records;
-  private final AgentPeriods periods;
+  private final Registries registries;
   private final SignsOfLifeReader renewals;
 
   /** A waiter with its wait. */
@@ -49,11 +50,11 @@ final class WaiterLives {
       StoreView store,
       Function<String, Optional<SessionInfo>> sessions,
       SessionRecords records,
-      AgentPeriods periods) {
+      Registries registries) {
     this.store = store;
     this.sessions = sessions;
     this.records = records;
-    this.periods = periods;
+    this.registries = registries;
     this.renewals = new SignsOfLifeReader(store);
   }
 
@@ -101,7 +102,7 @@ final class WaiterLives {
         traceOf(it.heading, it.waiter).ifPresent(trace -> traces.add(trace.id()));
       }
     }
-    periods.prefetch(agents);
+    registries.prefetch(agents);
     if (!traces.isEmpty() && !store.onOneMachine()) {
       renewals.prefetch(traces);
     }
@@ -113,10 +114,13 @@ final class WaiterLives {
       return Optional.empty();
     }
     ScopedName agent = ScopedName.ofAgent(waiter.agent(), wait.name().scope());
-    Optional<Period> own =
-        Optional.ofNullable(periods.of(agent).floorEntry(waiter.arrived().wall()))
-            .map(Map.Entry::getValue)
-            .filter(it -> speaksFor(agent, it, waiter));
+    Biography life = registries.biography(agent);
+    int earlier = life.countBy(waiter.arrived().wall());
+    Optional<Start> own =
+        earlier == 0
+            ? Optional.empty()
+            : Optional.of(life.starts().get(earlier - 1))
+                .filter(it -> speaksFor(agent, it, waiter));
     Optional<SessionInfo> dead = traceOf(wait, waiter).filter(it -> it.life() == Life.DEAD);
     // On a server, a process that was only cut off continues in a new session.
     if (dead.isPresent()
@@ -128,28 +132,21 @@ final class WaiterLives {
     }
     Moment last = records.lastOf(waiter.session()).orElse(waiter.arrived());
     if (own.isPresent()) {
-      RegistrationPeriod period = own.get().registration();
-      last = later(last, periods.lastSign(agent, period));
-      if (period.end().isPresent()) {
-        last = later(last, period.end().get().at());
-      }
+      last = later(last, registries.lastSign(agent, own.get()));
+      last = later(last, own.get().deregistration().map(Change::at).orElse(last));
     }
     last = later(last, dead.flatMap(SessionInfo::ended).orElse(last));
-    return Optional.of(new LastSign(last, diedWaiting(agent, waiter, own, dead, last)));
+    return Optional.of(new LastSign(last, diedWaiting(life, waiter, own, dead, last)));
   }
 
   /** A process that is dead now may have passed first, and two processes may share a name. */
   private boolean diedWaiting(
-      ScopedName agent,
-      Waiter waiter,
-      Optional<Period> own,
-      Optional<SessionInfo> dead,
-      Moment last) {
+      Biography life, Waiter waiter, Optional<Start> own, Optional<SessionInfo> dead, Moment last) {
     boolean inRegistry = own.filter(WaiterLives::provesKill).isPresent();
     Instant arrived = waiter.arrived().wall();
-    Instant restart = periods.of(agent).higherKey(arrived);
     boolean isBack =
-        waiter.replaced() || (restart != null && restart.isBefore(arrived.plus(waiter.length())));
+        waiter.replaced()
+            || life.countBy(arrived.plus(waiter.length()).minusNanos(1)) > life.countBy(arrived);
     Duration silence = waiter.length().minus(waiter.arrived().elapsedUntil(last));
     return waiter.foundDead()
         || dead.filter(it -> it.ended().isPresent() || isOneCall(waiter)).isPresent()
@@ -164,28 +161,26 @@ final class WaiterLives {
    * A script's registration says something about a {@code sync} only if the script has failed, and
    * was still running at the arrival.
    */
-  private boolean speaksFor(ScopedName agent, Period period, Waiter waiter) {
-    RegistrationPeriod registration = period.registration();
-    if (registration.last().session().isPresent()) {
-      return registration.last().session().get().equals(waiter.session());
+  private boolean speaksFor(ScopedName agent, Start start, Waiter waiter) {
+    if (start.last().session().isPresent()) {
+      return start.last().session().get().equals(waiter.session());
+    } else if (!start.ending().isFailure()) {
+      return false;
     }
-    Moment arrived = waiter.arrived();
-    return period.ending().isFailure()
-        && registration
-            .end()
-            .map(end -> end.at().elapsedUntil(arrived).isZero())
-            .orElseGet(() ->
-                periods
-                        .lastSign(agent, registration)
-                        .elapsedUntil(arrived)
-                        .compareTo(AgentLiveness.LATE)
-                    < 0);
+    Change end = start.deregistration().orElse(null);
+    return end != null
+        ? end.at().elapsedUntil(waiter.arrived()).isZero()
+        : registries
+                .lastSign(agent, start)
+                .elapsedUntil(waiter.arrived())
+                .compareTo(AgentLiveness.LATE)
+            < 0;
   }
 
   /** Without heartbeats, a process may have died long after its last record and its last wait. */
-  private static boolean provesKill(Period period) {
-    Registration held = period.registration().last();
-    return period.ending() instanceof Ending.Died
+  private static boolean provesKill(Start start) {
+    Registration held = start.last();
+    return start.ending() instanceof Ending.Died
         && (held.session().isPresent() || held.lastSeen().wall().isAfter(held.since().wall()));
   }
 }

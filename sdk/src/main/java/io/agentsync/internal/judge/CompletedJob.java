@@ -1,13 +1,11 @@
 package io.agentsync.internal.judge;
 
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Ending;
-import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.registry.RegistrationPeriod;
-import io.agentsync.internal.registry.WholeStart;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.text.Programs;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -22,11 +20,11 @@ public record CompletedJob(JobFacts then) {
 
   /** Returns the job as an agent has found it; empty if it had not completed, or has moved on. */
   public static Optional<CompletedJob> foundBy(String agent, JobFacts now) {
-    JobAgent own = find(now, agent).filter(CompletedJob::isRunning).orElse(null);
+    Biography own = find(now, agent).filter(CompletedJob::isRunning).orElse(null);
     if (own == null) {
       return Optional.empty();
     }
-    Instant began = WholeStart.of(own.periods()).getLast().from();
+    Instant began = own.latest().from();
     Instant lastWork =
         now.waits().stream()
             .flatMap(it -> it.lastChange().stream())
@@ -37,7 +35,7 @@ public record CompletedJob(JobFacts then) {
     }
     List<Instant> refusals =
         now.agents().stream()
-            .flatMap(it -> it.periods().stream())
+            .flatMap(it -> it.starts().stream())
             .flatMap(it -> it.refusedAt().stream())
             .toList();
     IdleStarts idle = new IdleStarts(lastWork, began, refusals);
@@ -59,28 +57,13 @@ public record CompletedJob(JobFacts then) {
    */
   private record IdleStarts(Instant lastWork, Instant began, List<Instant> refusals) {
 
-    Optional<JobAgent> removedFrom(JobAgent agent) {
-      List<RegistrationPeriod> rest = new ArrayList<>();
-      for (WholeStart start : WholeStart.of(agent.periods())) {
-        if (!includes(start, agent)) {
-          rest.addAll(start.periods());
-        }
-      }
-      return rest.isEmpty()
-          ? Optional.empty()
-          : Optional.of(
-              new JobAgent(
-                  agent.name(),
-                  agent.scope(),
-                  rest,
-                  agent.info().filter(any -> rest.getLast().current())));
+    Optional<Biography> removedFrom(Biography agent) {
+      List<Start> rest = agent.starts().stream().filter(it -> !includes(it)).toList();
+      return rest.isEmpty() ? Optional.empty() : Optional.of(agent.only(rest));
     }
 
-    private boolean includes(WholeStart start, JobAgent agent) {
-      Instant end =
-          start.last().current() && isRunning(agent)
-              ? Instant.MAX
-              : start.last().lastSign(agent.info());
+    private boolean includes(Start start) {
+      Instant end = start.ending() instanceof Ending.Running ? Instant.MAX : start.lastSign();
       return start.refusedAt().isPresent()
           || (!start.from().isBefore(lastWork)
               && (end.isAfter(began)
@@ -89,11 +72,11 @@ public record CompletedJob(JobFacts then) {
     }
   }
 
-  private static boolean isRunning(JobAgent agent) {
+  private static boolean isRunning(Biography agent) {
     return agent.ending() instanceof Ending.Running;
   }
 
-  private static Optional<JobAgent> find(JobFacts job, String agent) {
+  private static Optional<Biography> find(JobFacts job, String agent) {
     return job.agents().stream().filter(it -> it.name().equals(agent)).findFirst();
   }
 
@@ -102,7 +85,7 @@ public record CompletedJob(JobFacts then) {
    * stopped agent as finished, but the team may be recovering from that stop.
    */
   public boolean hadFinished(String agent, Collection<String> team) {
-    return find(then, agent).filter(it -> it.ending() instanceof Ending.Finished).isPresent()
+    return find(then, agent).filter(it -> it.ending().isClean()).isPresent()
         && then.agents().stream()
             .noneMatch(it -> team.contains(it.name()) && it.latest().stop().isPresent());
   }
@@ -112,7 +95,7 @@ public record CompletedJob(JobFacts then) {
     return lastDirectory(
         then.agents().stream()
             .filter(it -> Programs.standsForProgram(it.name()))
-            .flatMap(it -> it.periods().stream())
+            .flatMap(it -> it.starts().stream())
             .toList());
   }
 
@@ -124,23 +107,23 @@ public record CompletedJob(JobFacts then) {
     if (then.waits().stream().noneMatch(it -> phases.contains(it.id()))) {
       return Optional.empty();
     }
-    List<RegistrationPeriod> asMember =
+    List<Start> asMember =
         find(then, agent).stream()
-            .flatMap(it -> it.periods().stream())
+            .flatMap(it -> it.starts().stream())
             .filter(it -> !phasesOf(it).isEmpty())
             .toList();
     return lastDirectory(asMember.stream().filter(it -> phasesOf(it).equals(phases)).toList())
         .or(() -> lastDirectory(asMember));
   }
 
-  private static List<String> phasesOf(RegistrationPeriod period) {
-    return period.last().reported().newTeam().map(it -> it.phases()).orElse(List.of());
+  private static List<String> phasesOf(Start start) {
+    return start.last().reported().newTeam().map(it -> it.phases()).orElse(List.of());
   }
 
-  private static Optional<String> lastDirectory(List<RegistrationPeriod> periods) {
-    return periods.stream()
+  private static Optional<String> lastDirectory(List<Start> starts) {
+    return starts.stream()
         .filter(it -> it.directory().isPresent())
         .reduce((one, other) -> one.from().isAfter(other.from()) ? one : other)
-        .flatMap(RegistrationPeriod::directory);
+        .flatMap(Start::directory);
   }
 }

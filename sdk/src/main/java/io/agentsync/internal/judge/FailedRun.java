@@ -1,8 +1,8 @@
 package io.agentsync.internal.judge;
 
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Ending;
-import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.registry.RegistrationPeriod;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.syncpoint.Generation;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,24 +16,17 @@ import java.util.Optional;
  */
 public record FailedRun(Program program, Instant endedBy) {
 
-  /**
-   * Returns the failed runs whose registrations have ended, the oldest first.
-   *
-   * @param lastRecord the time of the agent's last record, which may be from a cleanup
-   */
-  public static List<FailedRun> allOf(JobAgent agent, Instant lastRecord) {
-    List<RegistrationPeriod> periods = agent.periods();
+  /** Returns the failed runs that are no longer registered, the oldest first. */
+  public static List<FailedRun> allOf(Biography agent) {
+    List<Start> starts = agent.starts();
     List<FailedRun> runs = new ArrayList<>();
-    for (int i = 0; i < periods.size(); i++) {
-      Ending ending = periods.get(i).endingOfProgram(Optional.empty());
-      if (ending.isFailure()) {
-        JobAgent then =
-            new JobAgent(agent.name(), agent.scope(), periods.subList(0, i + 1), Optional.empty());
-        Instant replaced = i + 1 < periods.size() ? periods.get(i + 1).from() : lastRecord;
+    for (int i = 0; i < starts.size(); i++) {
+      Start run = starts.get(i);
+      Ending ending = run.endingOfProgram();
+      if (!run.current() && ending.isFailure()) {
         runs.add(
             new FailedRun(
-                new Program(then, ending),
-                ending instanceof Ending.Died ? replaced : then.lastSign()));
+                new Program(agent.only(starts.subList(0, i + 1)), ending), run.endedBy()));
       }
     }
     return runs;

@@ -1,7 +1,7 @@
 package io.agentsync.internal.judge;
 
 import io.agentsync.internal.diagnosis.LostLead;
-import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.syncpoint.Gather;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param agents the agents that have taken part; those that have returned may be left out
  */
 public record JobFacts(
-    boolean canceled, boolean cleanedUp, List<JobWait> waits, List<JobAgent> agents) {
+    boolean canceled, boolean cleanedUp, List<JobWait> waits, List<Biography> agents) {
 
   /** Returns what decides whether one of the waits has lost its lead, if it can have. */
   public Optional<LostLead> lostLead(JobWait wait) {

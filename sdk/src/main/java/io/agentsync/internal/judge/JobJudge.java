@@ -1,9 +1,8 @@
 package io.agentsync.internal.judge;
 
-import io.agentsync.internal.diagnosis.EndingKind;
 import io.agentsync.internal.diagnosis.LostLead;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Ending;
-import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.report.JobOutcome;
 import io.agentsync.model.report.WaitStatus;
@@ -24,9 +23,9 @@ public final class JobJudge {
 
   private final JobFacts job;
   private final Optional<Program> program;
-  private final List<JobAgent> running;
+  private final List<Biography> running;
   private final boolean abandoned;
-  private final List<JobAgent> stoppedMembers;
+  private final List<Biography> stoppedMembers;
   private final Set<String> unusedDeclarations;
 
   private JobJudge(JobFacts job) {
@@ -48,7 +47,7 @@ public final class JobJudge {
     return waits(latest::hasLeftUnused).stream().map(JobWait::id).collect(Collectors.toSet());
   }
 
-  private List<JobAgent> membersAmong(List<JobAgent> agents) {
+  private List<Biography> membersAmong(List<Biography> agents) {
     return agents.isEmpty()
         ? agents
         : agents.stream().filter(new JobTeams(job.waits())::hasMember).toList();
@@ -73,9 +72,9 @@ public final class JobJudge {
           List.of(),
           Set.of());
     }
-    List<JobAgent> failed =
-        needed(this::failsTheJob).sorted(Comparator.comparing(JobAgent::lastSign)).toList();
-    List<JobAgent> working = needed(it -> isRunning(it.ending())).toList();
+    List<Biography> failed =
+        needed(this::failsTheJob).sorted(Comparator.comparing(Biography::lastSign)).toList();
+    List<Biography> working = needed(it -> isRunning(it.ending())).toList();
     List<JobWait> toRedo = waits(it -> it.redoneAt().isPresent());
     if (program.filter(it -> isRunning(it.ending())).isPresent()) {
       // The program may still catch a failure, and make up for it.
@@ -107,7 +106,7 @@ public final class JobJudge {
 
   /** Returns the verdict on a job whose waits and agents speak for themselves. */
   private JobVerdict byWaits(
-      JobOutcome outcome, List<JobAgent> failed, List<JobAgent> working, List<JobWait> harmless) {
+      JobOutcome outcome, List<Biography> failed, List<Biography> working, List<JobWait> harmless) {
     List<JobWait> withoutLead = waits(it -> hasLostItsLead(it) && !harmless.contains(it));
     return new JobVerdict(
         outcome,
@@ -123,7 +122,7 @@ public final class JobJudge {
   }
 
   /** Returns the verdict on a job in which only the waits that are in use can raise an alarm. */
-  private JobVerdict harmless(JobOutcome outcome, List<JobAgent> working, List<JobWait> toRedo) {
+  private JobVerdict harmless(JobOutcome outcome, List<Biography> working, List<JobWait> toRedo) {
     boolean inUse = outcome == JobOutcome.ABANDONED && !waits(this::isInUse).isEmpty();
     return new JobVerdict(
         inUse ? JobOutcome.RUNNING : outcome,
@@ -138,8 +137,8 @@ public final class JobJudge {
         unusedDeclarations);
   }
 
-  private JobVerdict afterFailure(Program cause, List<JobAgent> failed) {
-    List<JobAgent> culprits = new ArrayList<>();
+  private JobVerdict afterFailure(Program cause, List<Biography> failed) {
+    List<Biography> culprits = new ArrayList<>();
     if (!cause.hasPassedOn(job.waits())) {
       culprits.add(cause.agent());
     }
@@ -193,18 +192,18 @@ public final class JobJudge {
   }
 
   /** A large batch takes seconds to read its inputs, and until then has no gather to abandon. */
-  private boolean wasStoppedBeforeItsGather(JobAgent agent) {
+  private boolean wasStoppedBeforeItsGather(Biography agent) {
     return agent.name().startsWith(Programs.BATCH)
-        && agent.latest().endingOfProgram(agent.info()) instanceof Ending.Stopped
+        && agent.latest().endingOfProgram() instanceof Ending.Stopped
         && waits(it -> agent.name().equals(Programs.BATCH + it.id())).isEmpty();
   }
 
   /** Returns whether anything has gone wrong after the last {@code redo}. */
-  private boolean hasFailedSince(List<JobWait> toRedo, List<JobAgent> failed) {
+  private boolean hasFailedSince(List<JobWait> toRedo, List<Biography> failed) {
     Instant redo =
         toRedo.stream().flatMap(it -> it.redoneAt().stream()).max(Instant::compareTo).orElseThrow();
     return Stream.of(
-            failed.stream().map(JobAgent::lastSign),
+            failed.stream().map(Biography::lastSign),
             program.filter(Program::hasFailed).map(it -> it.agent().lastSign()).stream(),
             waits(it -> it.hasFailed() && !it.wasDeserted()).stream()
                 .flatMap(it -> it.status().status().endedAt().stream()))
@@ -218,7 +217,7 @@ public final class JobJudge {
   }
 
   /** Returns the running agents that some waits still expect. */
-  private Stream<JobAgent> workersOf(List<JobWait> waits) {
+  private Stream<Biography> workersOf(List<JobWait> waits) {
     return running.stream().filter(it -> waits.stream().anyMatch(wait -> wait.expects(it)));
   }
 
@@ -227,7 +226,7 @@ public final class JobJudge {
   }
 
   /** Returns the wanted agents for which neither a wait nor the program answers. */
-  private Stream<JobAgent> needed(Predicate<JobAgent> wanted) {
+  private Stream<Biography> needed(Predicate<Biography> wanted) {
     return job.agents().stream()
         .filter(wanted)
         .filter(agent -> program.filter(it -> it.answersFor(agent)).isEmpty())
@@ -239,9 +238,9 @@ public final class JobJudge {
   }
 
   /** The Ctrl-C that abandons a gather also ends the commands around its lead (G-14). */
-  private boolean failsTheJob(JobAgent agent) {
+  private boolean failsTheJob(Biography agent) {
     return agent.ending().isFailure()
-        && !(abandoned && EndingKind.of(agent.latest(), agent.info()) == EndingKind.STOP);
+        && !(abandoned && agent.ending() instanceof Ending.Failed it && it.mayBeStop());
   }
 
   private boolean hasLostItsLead(JobWait wait) {

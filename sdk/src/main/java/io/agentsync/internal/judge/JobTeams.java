@@ -1,8 +1,8 @@
 package io.agentsync.internal.judge;
 
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Ending;
-import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.registry.RegistrationPeriod;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.model.report.PhaseStatus;
 import io.agentsync.model.report.Team;
@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -48,37 +47,33 @@ public final class JobTeams {
    * Returns whether an agent is a current member. Before a team's first arrival, only its stops
    * tell.
    */
-  boolean hasMember(JobAgent agent) {
+  boolean hasMember(Biography agent) {
     return members.contains(agent.name())
-        || agent.periods().stream()
+        || agent.starts().stream()
             .flatMap(it -> it.stop().stream())
             .anyMatch(it -> !phases.containsAll(it.teams()));
   }
 
   /**
-   * Returns the registrations that count toward the job's time. A member that is started after the
-   * job's last wait, and just returns, has found its team finished.
+   * Returns the starts that count toward the job's time. A member that is started after the job's
+   * last wait, and just returns, has found its team finished.
    */
-  public List<RegistrationPeriod> withoutIdleStarts(
-      String agent, List<RegistrationPeriod> periods) {
-    int count = periods.size();
-    while (count > 0 && members.contains(agent) && isIdle(periods.get(count - 1))) {
+  public List<Start> withoutIdleStarts(String agent, List<Start> starts) {
+    int count = starts.size();
+    while (count > 0 && members.contains(agent) && isIdle(starts.get(count - 1))) {
       count--;
     }
     // After a failure that followed the last phase, the next start has repeated the closing work.
     if (count > 0
-        && count < periods.size()
-        && periods.get(count - 1).ending(Optional.empty()) instanceof Ending.Failed failed
+        && count < starts.size()
+        && starts.get(count - 1).ending() instanceof Ending.Failed failed
         && failed.at().isAfter(lastChange)) {
       count++;
     }
-    return periods.subList(0, count);
+    return starts.subList(0, count);
   }
 
-  private boolean isIdle(RegistrationPeriod period) {
-    return period.from().isAfter(lastChange)
-        && period.hasFinished()
-        && period.stop().isEmpty()
-        && !period.last().stopped();
+  private boolean isIdle(Start start) {
+    return start.from().isAfter(lastChange) && !start.current() && start.ending().isDone();
   }
 }

@@ -1,6 +1,6 @@
 package io.agentsync.internal.judge;
 
-import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.model.report.JobOutcome;
 import java.util.List;
 import java.util.Optional;
@@ -22,14 +22,14 @@ import java.util.Set;
  */
 public record JobVerdict(
     JobOutcome outcome,
-    List<JobAgent> failed,
+    List<Biography> failed,
     List<JobWait> withoutLead,
-    List<JobAgent> working,
+    List<Biography> working,
     Optional<Program> program,
     List<JobWait> harmless,
     List<JobWait> leftBehind,
     List<JobWait> toRedo,
-    List<JobAgent> stoppedMembers,
+    List<Biography> stoppedMembers,
     Set<String> unusedDeclarations) {
 
   /**

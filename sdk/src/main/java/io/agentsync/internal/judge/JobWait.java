@@ -1,7 +1,7 @@
 package io.agentsync.internal.judge;
 
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Ending;
-import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.FanOutStages;
@@ -121,7 +121,7 @@ public record JobWait(
   }
 
   /** Returns whether an agent has yet to deliver or arrive, and no lead has given up on it. */
-  boolean expects(JobAgent agent) {
+  boolean expects(Biography agent) {
     Gather gather = gather().orElse(null);
     if (gather == null) {
       return status.status().open() && status.status().required().contains(agent.name());
@@ -153,7 +153,7 @@ public record JobWait(
    * Returns whether the job no longer depends on an agent itself: this wait has continued without
    * the agent, has failed for lack of it, or is still to decide between the two.
    */
-  boolean answersFor(JobAgent agent) {
+  boolean answersFor(Biography agent) {
     Gather gather = gather().orElse(null);
     if (gather != null) {
       return answersForWorker(gather, agent)
@@ -174,7 +174,7 @@ public record JobWait(
             || (!point.open() && point.missing().contains(agent.name())));
   }
 
-  private boolean answersForWorker(Gather gather, JobAgent agent) {
+  private boolean answersForWorker(Gather gather, Biography agent) {
     String name = agent.name();
     boolean onlyDelivers = agent.latest().gather().equals(Optional.of(id()));
     if (gather.results().hasResultOf(name)) {
@@ -196,7 +196,7 @@ public record JobWait(
   }
 
   /** The lead of a failed attempt often fails with it, and the retry may have another lead. */
-  private static boolean hasReplacedLead(Gather gather, JobAgent agent) {
+  private static boolean hasReplacedLead(Gather gather, Biography agent) {
     return beganBeforeReopening(gather, agent)
         && gather.queries().hasLedOnlyEarlier(agent.name())
         && agent.ending().isFailure()
@@ -204,20 +204,20 @@ public record JobWait(
   }
 
   /** A fan-out that replays its outcome does not register its lead again. */
-  private boolean hasOutlivedItsLead(Gather gather, JobAgent agent) {
+  private boolean hasOutlivedItsLead(Gather gather, Biography agent) {
     return gather.queries().collected()
         && agent.ending() instanceof Ending.Died
         && agent.name().equals(FanOutNames.ofLead(id()))
         && FanOutStages.isFanOut(id(), gather);
   }
 
-  private static boolean beganBeforeReopening(Gather gather, JobAgent agent) {
+  private static boolean beganBeforeReopening(Gather gather, Biography agent) {
     return gather.number() > Gather.NUMBER
         && !agent.latest().from().isAfter(gather.openedAt().wall());
   }
 
   /** The agent's name may have been used again for other work. */
-  private boolean beganBeforeTheEnd(JobAgent agent) {
+  private boolean beganBeforeTheEnd(Biography agent) {
     return status.status().endedAt().filter(agent.latest().from()::isAfter).isEmpty();
   }
 }

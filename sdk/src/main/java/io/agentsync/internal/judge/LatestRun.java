@@ -1,7 +1,7 @@
 package io.agentsync.internal.judge;
 
-import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.registry.RegistrationPeriod;
+import io.agentsync.internal.registry.Biography;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.model.text.Programs;
 import java.time.Instant;
@@ -21,12 +21,12 @@ public final class LatestRun {
   public static Optional<Instant> of(JobFacts job) {
     boolean hasProgram = Program.of(job).isPresent();
     List<Map.Entry<String, Instant>> starts = new ArrayList<>();
-    for (JobAgent agent : job.agents()) {
+    for (Biography agent : job.agents()) {
       if (hasProgram
           ? agent.name().equals(Programs.AGENT)
           : agent.scope().isJob() && agent.name().startsWith(Programs.BATCH)) {
-        agent.periods().stream()
-            .map(RegistrationPeriod::from)
+        agent.starts().stream()
+            .map(Start::from)
             .forEach(at -> starts.add(Map.entry(agent.name(), at)));
       }
     }

@@ -1,9 +1,8 @@
 package io.agentsync.internal.judge;
 
 import io.agentsync.internal.registry.AgentLiveness;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Ending;
-import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.text.Programs;
 import java.time.Duration;
@@ -16,7 +15,7 @@ import java.util.Optional;
  *
  * @param agent the program's agent, up to that run
  */
-public record Program(JobAgent agent, Ending ending) {
+public record Program(Biography agent, Ending ending) {
 
   /** Returns a job's program, unless the job's latest work did not run under {@code resume}. */
   static Optional<Program> of(JobFacts job) {
@@ -47,7 +46,7 @@ public record Program(JobAgent agent, Ending ending) {
   }
 
   /** Returns false for a program that is running or has returned, and for any other agent. */
-  public static boolean mayHaveFailed(JobAgent agent) {
+  public static boolean mayHaveFailed(Biography agent) {
     if (!agent.name().equals(Programs.AGENT)) {
       return false;
     }
@@ -55,13 +54,12 @@ public record Program(JobAgent agent, Ending ending) {
     return latest.hasFailed() || latest.wasStopped();
   }
 
-  private static Program of(JobAgent agent) {
-    return new Program(agent, agent.latest().endingOfProgram(agent.info()));
+  private static Program of(Biography agent) {
+    return new Program(agent, agent.latest().endingOfProgram());
   }
 
   private Program previous() {
-    List<RegistrationPeriod> earlier = agent.periods().subList(0, agent.periods().size() - 1);
-    return of(new JobAgent(agent.name(), agent.scope(), earlier, Optional.empty()));
+    return of(agent.only(agent.starts().subList(0, agent.starts().size() - 1)));
   }
 
   /** The time of a death is unknown. */
@@ -71,7 +69,7 @@ public record Program(JobAgent agent, Ending ending) {
   }
 
   private boolean hasOnlyReplayed(List<Arrive> waits) {
-    if (!(ending instanceof Ending.Stopped) || agent.periods().size() == 1) {
+    if (!(ending instanceof Ending.Stopped) || agent.starts().size() == 1) {
       return false;
     }
     Instant previousEnd = previous().agent.lastSign();
@@ -110,18 +108,18 @@ public record Program(JobAgent agent, Ending ending) {
   }
 
   /** Returns whether an agent is this program, unless it runs, or has failed in an earlier run. */
-  boolean answersFor(JobAgent other) {
+  boolean answersFor(Biography other) {
     if (other.name().equals(agent.name())) {
       return !(ending instanceof Ending.Running);
     }
     Instant start = other.latest().from();
     return other.ending().isFailure()
         && start.isBefore(began())
-        && !start.isBefore(agent.periods().get(0).from());
+        && !start.isBefore(agent.starts().get(0).from());
   }
 
   /** Returns whether an agent has died together with this program, or is a part of it. */
-  public boolean includes(JobAgent other) {
+  public boolean includes(Biography other) {
     return (ending instanceof Ending.Died && other.ending() instanceof Ending.Died)
         || Programs.isNested(other.name());
   }

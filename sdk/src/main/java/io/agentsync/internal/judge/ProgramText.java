@@ -1,6 +1,5 @@
 package io.agentsync.internal.judge;
 
-import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.model.AgentInfo;
@@ -36,11 +35,7 @@ public record ProgramText(Program program, List<JobWait> leftBehind) {
     }
     return thrown()
         .map(it -> ErrorSummary.of("threw " + it.error()))
-        .or(() ->
-            failed()
-                .flatMap(Ending.Failed::action)
-                .flatMap(StoredReasons::exitCode)
-                .map(it -> "ended with exit code " + it))
+        .or(() -> failed().flatMap(Ending.Failed::exitCode).map(it -> "ended with exit code " + it))
         .filter(it -> !it.isEmpty())
         .orElse("ended with an error");
   }

@@ -3,10 +3,9 @@
  * and its agents, and only here (JOB-9). The list of jobs, the story of one, the health check and
  * the cleanup each collect {@code JobFacts}, and get a {@code JobVerdict} from {@code JobJudge}.
  *
- * <p>{@code RegistrationPeriod} turns an agent's records and liveness into an {@code Ending}. The
- * judge first asks {@code Program} how the latest run under {@code resume} has ended. An agent's
- * failure counts only if no wait has continued without it or failed for lack of it, which {@code
- * JobWait.answersFor} decides.
+ * <p>Each agent's {@code Biography} says how it has ended. The judge first asks {@code Program} how
+ * the latest run under {@code resume} has ended. An agent's failure counts only if no wait has
+ * continued without it or failed for lack of it, which {@code JobWait.answersFor} decides.
  *
  * <p>This package is pure: it uses no clock, thread, file or randomness.
  */

@@ -42,6 +42,7 @@ public final class AgentState implements JournalState<AgentRecord> {
    * @param failure the exception with which it has ended, if any
    * @param stop present if it has ended because the agent was stopped
    * @param byAnother whether it was ended by another process than the one that had registered it
+   * @param byCleanup whether that was a cleanup
    * @param refusal whether the record only says that this start was refused (JOB-17)
    */
   public record Change(
@@ -50,7 +51,14 @@ public final class AgentState implements JournalState<AgentRecord> {
       Optional<AgentFailure> failure,
       Optional<AgentStop> stop,
       boolean byAnother,
-      boolean refusal) {}
+      boolean byCleanup,
+      boolean refusal) {
+
+    /** Returns the registration after a record that has not ended it. */
+    public Registration held() {
+      return registration.orElseThrow();
+    }
+  }
 
   private final List<Change> changes = new ArrayList<>();
   private final Map<String, Fate> fates = new HashMap<>();
@@ -80,6 +88,9 @@ public final class AgentState implements JournalState<AgentRecord> {
                 deregistered().flatMap(Deregister::stop),
                 after.isEmpty()
                     && !OperationWriters.areSame(before.orElseThrow().op(), last().orElse("")),
+                record instanceof Removed
+                    || (record instanceof Deregister it
+                        && it.op().startsWith(Deregister.BY_CLEANUP)),
                 record instanceof AgentRecord.Refused));
       }
     }

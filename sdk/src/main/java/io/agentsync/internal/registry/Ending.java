@@ -1,28 +1,50 @@
 package io.agentsync.internal.registry;
 
 import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.report.FailureOrigin;
 import java.time.Instant;
 import java.util.Optional;
 
-/**
- * How one registration of an agent has ended, or that it has not. {@link RegistrationPeriod}
- * decides this, and {@code EndingKind} whether it counts as a stop or a crash.
- */
+/** How one {@link Start} of an agent has ended, or that it has not. {@link Endings} decides. */
 public sealed interface Ending {
 
-  /** Returns whether the agent has failed or died. Passing on the failure of a wait is neither. */
+  /** Returns the last time at which the start is known to have been running. */
+  Instant at();
+
+  /** Returns whether it counts as a crash, as in the table in {@code docs/reference/health.md}. */
+  default boolean isCrash() {
+    return switch (this) {
+      case Died it -> !it.idle();
+      case Failed it -> !it.mayBeStop() && !it.hasPassedOn();
+      case Exited it -> !it.inRun();
+      case Removed it -> it.failure().filter(Ending::isCrash).isPresent();
+      case Running _, Finished _, Stopped _, PassedOn _, Replaced _ -> false;
+    };
+  }
+
+  /** Returns whether the agent is down, because it has failed or died. */
   default boolean isFailure() {
     return this instanceof Failed || this instanceof Died;
   }
 
-  /** Returns whether a program has ended without reaching its end, or an error of its own. */
-  default boolean isCutShort() {
-    return this instanceof Stopped || this instanceof Died;
+  /** Returns whether the agent has left before its code had returned, without an error. */
+  default boolean isStop() {
+    return this instanceof Stopped || this instanceof Exited;
+  }
+
+  /** Returns whether the start is over, and has left neither a failure nor a stop to deal with. */
+  default boolean isDone() {
+    return this instanceof Finished || this instanceof Removed || this instanceof Replaced;
+  }
+
+  /** Returns whether the start is over, and has left no failure to deal with. */
+  default boolean isClean() {
+    return isDone() || isStop();
   }
 
   /** Returns whether the agent has failed, or may be about to. */
   default boolean needsAttention() {
-    return isFailure();
+    return isFailure() || (this instanceof Running it && (it.reportsError() || it.silent()));
   }
 
   /**
@@ -31,36 +53,52 @@ public sealed interface Ending {
    * @param reportsError whether it has the status {@code ERROR}, from which it may recover
    * @param silent whether it has stopped sending heartbeats
    */
-  record Running(boolean reportsError, boolean silent) implements Ending {
+  record Running(Instant at, boolean reportsError, boolean silent) implements Ending {}
 
-    @Override
-    public boolean needsAttention() {
-      return reportsError || silent;
-    }
-  }
+  /** The agent has left by itself, without an error. */
+  record Finished(Instant at) implements Ending {}
 
-  /** The agent has left without an error, which includes an ordinary agent that was stopped. */
-  record Finished() implements Ending {}
+  /** The agent was told to stop. */
+  record Stopped(Instant at) implements Ending {}
 
   /**
-   * A job's program was stopped before its end. Only {@link RegistrationPeriod#endingOfProgram} can
-   * tell.
+   * The agent's own thread has called {@code System.exit}, with a code that Java does not reveal.
+   *
+   * @param inRun whether that was in a job or run, where it may stand for an ordinary stop
    */
-  record Stopped(Instant at) implements Ending {}
+  record Exited(Instant at, boolean inRun) implements Ending {}
+
+  /** The agent has thrown only because its own wait had failed, and has left the registry. */
+  record PassedOn(Instant at, AgentFailure thrown) implements Ending {}
 
   /**
    * The agent has thrown an exception, or has reported an error as its last act.
    *
    * @param thrown the exception, if the agent was deregistered with one (R-6)
    * @param action what the agent has reported otherwise, such as {@code exit code 3}
+   * @param mayBeStop whether that is the exit code of a stop, which {@code exec} records like a
+   *     failure in a job or run (R-2)
    */
   record Failed(
-      Instant at, Optional<AgentFailure> thrown, Optional<String> action, ErrorDetail detail)
+      Instant at,
+      Optional<AgentFailure> thrown,
+      Optional<String> action,
+      ErrorDetail detail,
+      boolean mayBeStop)
       implements Ending {
 
     /** Returns whether the failure is an exception, as opposed to an exit code or a status. */
     public boolean isException() {
       return thrown.isPresent() || detail.rootException().isPresent();
+    }
+
+    /** An execution outside a job stays registered, even if it has only passed on a failed wait. */
+    boolean hasPassedOn() {
+      return thrown.isEmpty() && FailureOrigin.of(detail) == FailureOrigin.FAILED_WAIT;
+    }
+
+    public Optional<Long> exitCode() {
+      return action.flatMap(AgentFailure::exitCode);
     }
 
     /** Returns the error that a command has printed. An exception's own text includes its root. */
@@ -74,13 +112,21 @@ public sealed interface Ending {
     }
   }
 
-  /** The agent has thrown only because its own wait had failed. */
-  record PassedOn(Instant at, AgentFailure thrown) implements Ending {}
-
   /**
    * The agent's process has ended without recording anything.
    *
    * @param action what the agent was doing
+   * @param idle whether it was not working: it was a queued worker, or a program that had returned
    */
-  record Died(Optional<String> action) implements Ending {}
+  record Died(Instant at, Optional<String> action, boolean idle) implements Ending {}
+
+  /**
+   * Another process has taken the agent out of the registry, which dismisses its problems.
+   *
+   * @param failure the exception or the exit code with which it had stayed registered
+   */
+  record Removed(Instant at, Optional<Failed> failure) implements Ending {}
+
+  /** The agent has moved on to another run, or has lost its name without proof of a death. */
+  record Replaced(Instant at) implements Ending {}
 }

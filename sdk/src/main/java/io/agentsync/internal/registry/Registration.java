@@ -10,10 +10,12 @@ import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Proposal;
-import io.agentsync.model.report.FailureOrigin;
 import io.agentsync.model.report.GuestPlace;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * One registration of an agent, as the records so far have left it.
@@ -102,6 +104,54 @@ public record Registration(
         need.map(Need::what),
         need.map(it -> it.since().wall()),
         proposal);
+  }
+
+  /**
+   * Returns the agent as it was at a time, when this was its state. A death that had not been
+   * recorded shows only as a silence that had begun.
+   *
+   * @param present the agent as it is now
+   */
+  AgentInfo infoAt(String id, Instant then, Optional<AgentInfo> present) {
+    Instant seen = lastSeen.wall();
+    if (session.isPresent()) {
+      // A session keeps only its last heartbeat.
+      seen =
+          present
+              .filter(it -> it.registeredAt().equals(since.wall()))
+              .map(AgentInfo::lastSeen)
+              .filter(then::isAfter)
+              .orElse(then);
+    }
+    boolean sendsHeartbeats = process.isEmpty() || seen.isAfter(since.wall());
+    boolean silent = sendsHeartbeats && seen.isBefore(then.minus(AgentLiveness.SUSPECT));
+    Liveness alive = silent ? Liveness.SUSPECT : Liveness.UNKNOWN;
+    return new AgentInfo(
+        id,
+        profile.role(),
+        status,
+        showsDeath() ? Liveness.DEAD : alive,
+        "",
+        since.wall(),
+        seen,
+        action,
+        Optional.empty(),
+        process.map(AgentProcess::label),
+        Set.of(),
+        Map.of(),
+        need.map(Need::what),
+        need.map(it -> it.since().wall()),
+        Optional.empty());
+  }
+
+  /** Returns whether the end of the agent's process is on record. */
+  public boolean showsDeath() {
+    return process.filter(it -> it.ended() && !it.starter()).isPresent();
+  }
+
+  /** Returns the code with which the agent's command has failed. */
+  public Optional<Long> exitCode() {
+    return status == AgentStatus.ERROR ? action.flatMap(AgentFailure::exitCode) : Optional.empty();
   }
 
   /** Returns the conversation that holds the agent: none once its client has closed it. */
@@ -223,10 +273,5 @@ public record Registration(
   /** Returns whether an execution has ended with an exception, although its process may go on. */
   public boolean hasThrown() {
     return detail.rootException().isPresent();
-  }
-
-  /** Returns whether an execution outside a job has thrown only because its own wait had failed. */
-  public boolean hasPassedOn() {
-    return FailureOrigin.of(detail) == FailureOrigin.FAILED_WAIT;
   }
 }

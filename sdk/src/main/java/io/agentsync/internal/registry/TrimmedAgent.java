@@ -7,8 +7,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Writes the records of an agent without its old registrations (JOB-15). */
 public final class TrimmedAgent {
@@ -24,23 +22,16 @@ public final class TrimmedAgent {
    *     outcome of its job to the run before it (JOB-9)
    */
   public static Optional<Registration> oldestToKeep(
-      AgentState agent, Instant cutoff, boolean program) {
-    List<RegistrationPeriod> periods = RegistrationPeriod.of(List.of(agent));
-    Set<Instant> refused =
-        WholeStart.of(periods).stream()
-            .filter(it -> it.refusedAt().isPresent())
-            .map(WholeStart::from)
-            .collect(Collectors.toSet());
-    for (int i = periods.size() - 1; i > 0; i--) {
-      RegistrationPeriod period = periods.get(i);
-      boolean followsAnEnd =
-          periods.get(i - 1).end().filter(it -> it.registration().isEmpty()).isPresent();
-      if (followsAnEnd
-          && !period.current()
-          && !refused.contains(period.from())
-          && !period.lastSign(Optional.empty()).isAfter(cutoff)
-          && (!program || period.hasReturned())) {
-        return period.changes().get(0).registration();
+      Biography agent, Instant cutoff, boolean program) {
+    List<Start> starts = agent.starts();
+    for (int i = starts.size() - 1; i > 0; i--) {
+      Start start = starts.get(i);
+      if (starts.get(i - 1).end().orElseThrow().registration().isEmpty()
+          && !start.current()
+          && start.refusedAt().isEmpty()
+          && !start.lastSign().isAfter(cutoff)
+          && (!program || start.endingOfProgram() instanceof Ending.Finished)) {
+        return start.changes().getFirst().registration();
       }
     }
     return Optional.empty();

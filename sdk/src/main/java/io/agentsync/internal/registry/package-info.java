@@ -6,6 +6,9 @@
  * results from applying them. {@code RegisterAgent} and {@code UpdateAgent} decide which record to
  * append next. {@code AgentLiveness} grades an agent's {@code SignsOfLife} from ALIVE to DEAD.
  *
+ * <p>A {@code Biography} says what has become of an agent. {@code Starts} divides its records into
+ * {@code Start}s, and {@code Endings} gives each its {@code Ending} (R-9).
+ *
  * <p>This package is pure: it uses no clock, thread, file or randomness.
  */
 @NullMarked

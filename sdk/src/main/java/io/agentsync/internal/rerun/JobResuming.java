@@ -2,9 +2,9 @@ package io.agentsync.internal.rerun;
 
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JobJournals;
-import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.ResultValues;
-import io.agentsync.internal.registry.RegistrationPeriod;
+import io.agentsync.internal.registry.Ending;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.session.GatherReader;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Gather;
@@ -207,13 +207,10 @@ public final class JobResuming {
    * Returns whether the agent that held a name before its present holder has died or was stopped.
    */
   public boolean wasCutShort(String holder) {
-    List<RegistrationPeriod> periods =
-        new JournalReader<>(AgentJournals.KIND, store)
-            .read(AgentJournals.of(scope, holder))
-            .map(it -> RegistrationPeriod.of(List.of(it.state())))
-            .orElse(List.of());
-    return periods.size() > 1
-        && periods.get(periods.size() - 2).endingOfProgram(Optional.empty()).isCutShort();
+    List<Start> starts =
+        AgentJournals.biography(StoreView.of(store), AgentJournals.of(scope, holder)).starts();
+    Ending before = starts.size() < 2 ? null : starts.get(starts.size() - 2).endingOfProgram();
+    return before instanceof Ending.Stopped || before instanceof Ending.Died;
   }
 
   private JournalName name(String gatherId) {

@@ -8,6 +8,11 @@ import io.agentsync.internal.diagnosis.facts.Facts.Registry;
 import io.agentsync.internal.diagnosis.facts.TrackRecord;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
+import io.agentsync.internal.registry.AgentRecord;
+import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.registry.Biography;
+import io.agentsync.internal.registry.RegisterAgent;
+import io.agentsync.internal.registry.SignsOfLife;
 import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
@@ -359,14 +364,15 @@ class DiagnosisTest {
       }
 
       @Override
-      public Facts.AgentEnd end(String id) {
-        return new Facts.AgentEnd(
-            Optional.ofNullable(departed.get(id)),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            false,
-            false);
+      public Biography biography(String id) {
+        AgentState journal = new AgentState();
+        if (departed.containsKey(id)) {
+          Moment left = new Moment(departed.get(id), Optional.empty(), 0);
+          journal.accept(
+              RegisterAgent.first(it -> it, new RegisterAgent.Holder("s", 0), left, "s-1"));
+          journal.accept(new AgentRecord.Deregister("s-2", "s-1", left));
+        }
+        return Biography.of(id, Scope.NONE, List.of(journal), _ -> SignsOfLife.ProcessLife.UNKNOWN);
       }
 
       @Override

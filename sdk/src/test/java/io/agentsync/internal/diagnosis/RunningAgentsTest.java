@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.deadlock.WaitingAgents;
 import io.agentsync.internal.diagnosis.facts.Facts;
-import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
 import io.agentsync.internal.diagnosis.facts.TrackRecord;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex;
@@ -12,6 +11,7 @@ import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.diagnosis.text.CauseText;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
@@ -525,8 +525,8 @@ class RunningAgentsTest {
     }
 
     @Override
-    public AgentEnd end(String id) {
-      return AgentEnd.NONE;
+    public Biography biography(String id) {
+      return new Biography(id, Scope.NONE, List.of());
     }
 
     @Override

@@ -3,9 +3,10 @@ package io.agentsync.internal.diagnosis.facts;
 import io.agentsync.internal.deadlock.WaitingAgents;
 import io.agentsync.internal.diagnosis.reason.LastProcess;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
-import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.Assignment;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.PhaseAttempt;
@@ -94,26 +95,37 @@ public record Facts(
 
     Optional<AgentInfo> agent(String id);
 
-    /** Returns how an agent has ended that is dead, has failed, or is no longer registered. */
-    AgentEnd end(String id);
+    /** Returns all starts of an agent, for which its archived journals have to be read. */
+    Biography biography(String id);
+
+    /** Returns the start that an agent is registered for, or else the last one that has left. */
+    default Optional<Start> lastStart(String id) {
+      // The history is read later than the agent, and may end with a start that came since.
+      boolean registered = agent(id).isPresent();
+      return biography(id).starts().reversed().stream()
+          .filter(it -> registered || it.leftAt().isPresent())
+          .findFirst();
+    }
 
     /** Returns the detail of the failure that was an agent's latest state at a time. */
     default ErrorDetail errorDetail(String id, Instant at) {
-      return ErrorDetail.NONE;
+      return biography(id)
+          .asOf(at)
+          .latestIfAny()
+          .filter(it -> it.current() || it.thrown().isPresent())
+          .map(Start::errorDetail)
+          .orElse(ErrorDetail.NONE);
     }
 
     /** Returns an agent's last registration, even if it has ended. */
     default Optional<Registration> registration(String id) {
-      return Optional.empty();
-    }
-
-    /** Returns when an agent has last reported its status. */
-    default Optional<Moment> lastStatus(String id) {
-      return Optional.empty();
+      return biography(id).latestIfAny().map(Start::last);
     }
 
     default Optional<Instant> firstRegistration(String id) {
-      return Optional.empty();
+      return biography(id).starts().stream()
+          .findFirst()
+          .map(it -> it.changes().getFirst().at().wall());
     }
 
     /** Returns whether an agent that is shown as dead may still have been alive at this moment. */
@@ -171,11 +183,6 @@ public record Facts(
       return Optional.empty();
     }
 
-    /** Returns the recorded crashes and exits of an agent, oldest first. */
-    default List<AgentExit> exits(String id) {
-      return List.of();
-    }
-
     /** Returns what has become of the process of a session. */
     default SessionProcess processOf(String session) {
       return SessionProcess.UNKNOWN;
@@ -217,28 +224,6 @@ public record Facts(
     public boolean hasEndedItsSession() {
       return state == LastProcess.ENDED && label.isPresent();
     }
-  }
-
-  /**
-   * How an agent has ended.
-   *
-   * @param departed when its registration ended
-   * @param failed when it reported an error
-   * @param action its last action before that
-   * @param thrown the exception of its block, if that ended the registration
-   * @param stopped whether it was told to stop
-   * @param byAnother whether another process, such as an operator's, has deregistered it
-   */
-  public record AgentEnd(
-      Optional<Instant> departed,
-      Optional<Instant> failed,
-      Optional<String> action,
-      Optional<AgentFailure> thrown,
-      boolean stopped,
-      boolean byAnother) {
-    public static final AgentEnd NONE =
-        new AgentEnd(
-            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), false, false);
   }
 
   public Instant now() {
@@ -356,9 +341,14 @@ public record Facts(
     return registry.agent(id).filter(it -> !hasFailed(it) || !outdated.test(id));
   }
 
-  /** Returns how an agent has ended, unless that is outdated. */
-  public AgentEnd end(String id) {
-    return outdated.test(id) ? AgentEnd.NONE : registry.end(id);
+  /** Returns the last start of an agent, unless its ending is outdated. */
+  public Optional<Start> lastStart(String id) {
+    return outdated.test(id) ? Optional.empty() : registry.lastStart(id);
+  }
+
+  /** Returns that start if the agent is no longer registered. */
+  public Optional<Start> departed(String id) {
+    return agent(id).isPresent() ? Optional.empty() : lastStart(id);
   }
 
   /** Returns whether a registered agent is proven dead, or has reported an error. */
@@ -378,7 +368,7 @@ public record Facts(
 
   /** Returns whether an agent has died, failed or left. */
   public boolean hasEnded(String id) {
-    return agent(id).map(Facts::hasFailed).orElseGet(() -> end(id).departed().isPresent());
+    return agent(id).map(Facts::hasFailed).orElseGet(() -> departed(id).isPresent());
   }
 
   /** Returns whether an agent runs under {@code Agents.executeAll} here, or did until it ended. */
@@ -387,7 +377,7 @@ public record Facts(
             .registration(id)
             .filter(it -> it.isExecutedTogether() && it.run().equals(scope.run()))
             .isPresent()
-        && (agent(id).isPresent() || end(id).departed().isPresent());
+        && (agent(id).isPresent() || departed(id).isPresent());
   }
 
   /** Returns whether an agent without a registration is suspicious: the others have one. */
@@ -415,9 +405,7 @@ public record Facts(
   private Participant participant(String id, boolean arrived) {
     Optional<AgentInfo> registered = agent(id);
     Optional<Instant> departed =
-        registered.isEmpty() && status.missing().contains(id)
-            ? end(id).departed()
-            : Optional.empty();
+        status.missing().contains(id) ? departed(id).flatMap(Start::leftAt) : Optional.empty();
     boolean never =
         registryIsComplete()
             && registered.isEmpty()

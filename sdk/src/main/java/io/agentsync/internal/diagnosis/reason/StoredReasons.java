@@ -34,7 +34,6 @@ import java.util.regex.Pattern;
  */
 public final class StoredReasons {
 
-  private static final String EXIT_CODE = "exit code ";
   private static final Pattern NUMBER = Pattern.compile("\\d{1,15}");
   private static final Pattern PROCESS = Pattern.compile("pid (\\d{1,15}) on (.*)");
 
@@ -116,18 +115,6 @@ public final class StoredReasons {
   /** Returns whether a stored cause is the cancellation of a job. */
   public static boolean isCancellation(CauseFacts facts) {
     return read(facts).reason() instanceof Canceled;
-  }
-
-  /** Returns the last action of an agent whose command has failed. */
-  public static String exitAction(int code) {
-    return EXIT_CODE + code;
-  }
-
-  /** Reads the exit code that {@code exec} records as the last action of a failed agent. */
-  public static Optional<Long> exitCode(String action) {
-    return action.startsWith(EXIT_CODE)
-        ? parseNumber(action.substring(EXIT_CODE.length()))
-        : Optional.empty();
   }
 
   /** Returns the reason for the failure that a worker has delivered. */

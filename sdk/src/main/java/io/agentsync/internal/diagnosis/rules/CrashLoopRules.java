@@ -1,6 +1,5 @@
 package io.agentsync.internal.diagnosis.rules;
 
-import io.agentsync.internal.diagnosis.facts.AgentExit;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.CrashLoop;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Death;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
@@ -10,10 +9,14 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.FailsRepeatedly;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.TimeoutTooShort;
+import io.agentsync.internal.registry.Ending;
+import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,22 +39,28 @@ final class CrashLoopRules {
 
   /** Applies if the agent has crashed several times during this wait, and has not recovered. */
   static Optional<Absence> keepsCrashing(MissingAgent agent, Absence own) {
-    List<AgentExit> crashes = exits(agent).stream().filter(AgentExit::crashed).toList();
+    List<Start> crashes = new ArrayList<>(ends(agent));
+    // A gather reports the exceptions of its own workers.
+    crashes.removeIf(
+        it -> !it.ending().isCrash() || (it.gather().isPresent() && it.thrown().isPresent()));
     if (own.reason() instanceof Death death) {
-      // A death without an exit code is not recorded until the next restart.
-      int count = crashes.size() + (death instanceof Exited || isIdleWorker(agent) ? 0 : 1);
-      return count < FEWEST_CRASHES
+      agent.lastStart().ifPresent(crashes::remove);
+      int latest = isIdle(agent) ? 0 : 1;
+      return withoutExits(crashes) + latest < FEWEST_CRASHES
           ? Optional.empty()
-          : Optional.of(agent.error(new CrashLoop(count, death, Optional.empty())));
+          : Optional.of(
+              agent.error(new CrashLoop(crashes.size() + latest, death, Optional.empty())));
     }
-    if (crashes.size() < FEWEST_CRASHES) {
+    if (withoutExits(crashes) < FEWEST_CRASHES) {
       return Optional.empty();
     }
-    AgentExit last = crashes.getLast();
+    Start last = crashes.getLast();
+    Optional<Long> code = last.last().exitCode();
     Death death =
-        last.code().isPresent()
-            ? new Exited(last.code().get(), sign(last), Optional.empty(), last.detail())
-            : new Died(last.detail().errorLine(), sign(last), Optional.empty());
+        code.isPresent()
+            ? new Exited(code.get(), sign(last), Optional.empty(), last.errorDetail())
+            : new Died(
+                last.thrown().flatMap(it -> it.detail().errorLine()), sign(last), Optional.empty());
     return restart(agent, own, crashes)
         .map(start -> agent.warning(new CrashLoop(crashes.size(), death, Optional.of(start))));
   }
@@ -62,10 +71,8 @@ final class CrashLoopRules {
    */
   static Optional<Absence> keepsExiting(MissingAgent agent, Absence own) {
     Instant lastArrival = agent.past().lastSeen().map(seen -> seen.at()).orElse(Instant.MIN);
-    List<AgentExit> exits =
-        exits(agent).stream()
-            .filter(exit -> !exit.crashed() && exit.began().isAfter(lastArrival))
-            .toList();
+    List<Start> exits =
+        ends(agent).stream().filter(it -> isExit(it) && it.from().isAfter(lastArrival)).toList();
     if (exits.size() < FEWEST_EXITS) {
       return Optional.empty();
     }
@@ -77,17 +84,37 @@ final class CrashLoopRules {
         .map(start -> agent.warning(new ExitLoop(exits.size(), last, Optional.of(start))));
   }
 
-  private static boolean isIdleWorker(MissingAgent agent) {
-    return agent.at().gather().isPresent()
-        && agent.registered().filter(it -> it.status() == AgentStatus.INACTIVE).isPresent();
+  /** {@code System.exit} may be intended, so it does not make a crash loop here. */
+  private static long withoutExits(List<Start> crashes) {
+    return crashes.stream().filter(it -> !(it.ending() instanceof Ending.Exited)).count();
   }
 
-  private static LastSign sign(AgentExit exit) {
-    return LastSign.NONE.withStart(exit.began()).withTime(exit.ended());
+  /** A command that has left without being stopped has succeeded, which a session may not have. */
+  private static boolean isExit(Start start) {
+    Registration last = start.last();
+    boolean inSession =
+        last.session().isPresent()
+            && !(last.status() == AgentStatus.INACTIVE
+                && last.profile().metadata().containsKey(AgentInfo.QUEUED));
+    return switch (start.ending()) {
+      case Ending.Stopped _, Ending.Exited _ -> inSession || last.session().isEmpty();
+      case Ending.Finished _, Ending.PassedOn _ -> inSession;
+      case Ending.Removed it -> inSession && !it.isCrash();
+      case Ending.Failed it -> it.thrown().isPresent() && start.gather().isPresent();
+      case Ending.Running _, Ending.Died _, Ending.Replaced _ -> false;
+    };
   }
 
-  private static List<AgentExit> exits(MissingAgent agent) {
-    List<AgentExit> exits = agent.past().exitsDuringThisWait();
+  private static boolean isIdle(MissingAgent agent) {
+    return agent.registered().filter(it -> it.status() == AgentStatus.INACTIVE).isPresent();
+  }
+
+  private static LastSign sign(Start start) {
+    return LastSign.NONE.withStart(start.from()).withTime(start.endedBy());
+  }
+
+  private static List<Start> ends(MissingAgent agent) {
+    List<Start> exits = agent.past().endedDuringThisWait();
     boolean elsewhere =
         !exits.isEmpty()
             && GatherRules.hasNotStarted(agent)
@@ -96,14 +123,15 @@ final class CrashLoopRules {
   }
 
   /** Returns when the agent was restarted, if nothing else is wrong and it may well exit again. */
-  private static Optional<Instant> restart(MissingAgent agent, Absence own, List<AgentExit> exits) {
+  private static Optional<Instant> restart(MissingAgent agent, Absence own, List<Start> exits) {
     if (own.urgent()
         && !(own.reason() instanceof FailsRepeatedly || own.reason() instanceof TimeoutTooShort)) {
       return Optional.empty();
     }
     Duration recovery =
         exits.stream()
-            .map(exit -> Duration.between(exit.began(), exit.ended()).multipliedBy(RECOVERY_FACTOR))
+            .map(
+                exit -> Duration.between(exit.from(), exit.endedBy()).multipliedBy(RECOVERY_FACTOR))
             .reduce(Present.REACTION, (one, other) -> one.compareTo(other) > 0 ? one : other);
 
     return agent

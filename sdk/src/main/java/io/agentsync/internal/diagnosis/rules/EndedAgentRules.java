@@ -1,7 +1,6 @@
 package io.agentsync.internal.diagnosis.rules;
 
 import io.agentsync.internal.diagnosis.facts.Facts;
-import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
 import io.agentsync.internal.diagnosis.facts.Facts.SessionProcess;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
@@ -13,12 +12,14 @@ import io.agentsync.internal.diagnosis.reason.Guess;
 import io.agentsync.internal.diagnosis.reason.LastProcess;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.Reason;
-import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.diagnosis.text.OtherAgentsText;
+import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.AgentProcess;
-import io.agentsync.internal.registry.Assignment;
+import io.agentsync.internal.registry.AgentState.Change;
+import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
@@ -29,13 +30,14 @@ import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.SyncFailedException;
+import io.agentsync.model.report.FailureOrigin;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Rules for an agent that has died, failed or left. */
-final class EndedAgentRules {
+public final class EndedAgentRules {
 
   private EndedAgentRules() {}
 
@@ -56,7 +58,9 @@ final class EndedAgentRules {
   /** Returns whether an agent has thrown the exception of its own wait, and none of its own. */
   static boolean hasPassedOn(MissingAgent agent, Reason failure) {
     Optional<Registration> last = agent.at().registry().registration(agent.id());
-    return (failure instanceof PassedOn || last.filter(Registration::hasPassedOn).isPresent())
+    return (failure instanceof PassedOn
+            || last.filter(it -> FailureOrigin.of(it.detail()) == FailureOrigin.FAILED_WAIT)
+                .isPresent())
         && Stream.of(SyncFailedException.class, GatherFailedException.class)
             .anyMatch(it -> failure.gist().contains(it.getName()));
   }
@@ -91,15 +95,18 @@ final class EndedAgentRules {
   }
 
   private static Reason error(MissingAgent agent, AgentInfo info) {
-    AgentEnd end = agent.end();
+    Optional<Start> start = agent.lastStart();
     Optional<String> error = info.lastAction();
     LastSign sign =
         LastSign.of(info)
             .withStart(info.registeredAt())
-            .withTime(end.failed().orElse(info.lastSeen()))
-            .withAction(end.action().filter(text -> !error.orElse("").equals(text)));
+            .withTime(start.flatMap(Start::failedAt).orElse(info.lastSeen()))
+            .withAction(
+                start
+                    .flatMap(Start::actionBeforeError)
+                    .filter(text -> !error.orElse("").equals(text)));
     ErrorDetail detail = agent.at().registry().errorDetail(agent.id(), Instant.MAX);
-    Optional<Long> code = error.flatMap(StoredReasons::exitCode);
+    Optional<Long> code = error.flatMap(AgentFailure::exitCode);
     Optional<String> diedAt = withdrawnAsDead(agent).map(LastSeen::syncId);
     if (code.isPresent()) {
       return new Exited(
@@ -118,7 +125,7 @@ final class EndedAgentRules {
     if (detail.rootException().isPresent()) {
       return Optional.empty();
     }
-    return agent.at().registry().lastStatus(agent.id()).stream()
+    return agent.lastStart().map(Start::lastStatus).stream()
         .flatMap(agent::arrivalsAfter)
         .filter(seen -> seen.workerOf().isEmpty())
         .findFirst()
@@ -186,37 +193,36 @@ final class EndedAgentRules {
 
   /** Applies if the agent was deregistered, and has not arrived since. */
   static Optional<Absence> left(MissingAgent agent) {
-    AgentEnd end = agent.registered().isPresent() ? AgentEnd.NONE : agent.end();
-    Instant left = end.departed().orElse(null);
-    if (left == null) {
+    Start start = agent.at().departed(agent.id()).orElse(null);
+    if (start == null) {
       return Optional.empty();
     }
+    Instant left = start.leftAt().orElseThrow();
     LastSign sign =
         LastSign.NONE
             .withTime(left)
-            .withAction(end.action())
+            .withAction(start.actionBeforeError())
             .withStall(LastStall.ofDeparture(agent));
-    Optional<Registration> removed =
-        end.byAnother() ? agent.at().registry().registration(agent.id()) : Optional.empty();
-    Optional<Reason> failure = removed.flatMap(it -> failureBeforeRemoval(agent, it));
+    boolean removed = start.end().filter(Change::byAnother).isPresent();
+    Optional<Reason> failure = removed ? failureBeforeRemoval(agent, start) : Optional.empty();
     if (failure.isPresent()) {
       return Optional.of(
           agent.present().ranEarlier(left)
               ? agent.warning(new Left(sign, Left.How.FINISHED, 0))
               : agent.error(failure.get()));
     }
-    Optional<Assignment> work = agent.at().registry().assignment(agent.id());
+
     Optional<Generation> arrived =
         agent.seenHere().flatMap(LastSeen::generation).filter(it -> !it.open());
-    boolean normally = end.thrown().isEmpty() && end.failed().isEmpty();
+    boolean normally = start.thrown().isEmpty() && start.failedAt().isEmpty();
     Left reason = new Left(sign);
-    if (LastStall.isStop(end, work, agent.here().syncId())) {
+    if (LastStall.isStop(start, agent.here().syncId())) {
       reason = new Left(sign, Left.How.STOPPED, 0);
     } else if (normally && sign.stall().isEmpty() && agent.present().ranEarlier(left)) {
       reason = new Left(sign, Left.How.FINISHED, 0);
-    } else if (end.stopped()) {
+    } else if (start.ending() instanceof Ending.Stopped) {
       reason = new Left(sign, Left.How.INTERRUPTED, 0);
-    } else if (removed.flatMap(Registration::session).isPresent()) {
+    } else if (removed && start.last().session().isPresent()) {
       // A Java agent that has finished deregisters itself.
       reason = new Left(sign);
     } else if (arrived.isPresent()) {
@@ -233,22 +239,25 @@ final class EndedAgentRules {
     return Optional.of(agent.warning(reason));
   }
 
+  /** Returns the reason for a failure that is an exit code or a status. */
+  public static Reason reported(Ending.Failed failed, LastSign sign) {
+    return failed.exitCode().isPresent()
+        ? new Exited(failed.exitCode().get(), sign, Optional.empty(), failed.detail())
+        : new Failed(failed.action(), sign, ErrorClue.of(failed.detail()));
+  }
+
   /** Returns how an agent had died or failed, before an operator or a cleanup deregistered it. */
-  private static Optional<Reason> failureBeforeRemoval(MissingAgent agent, Registration last) {
-    AgentEnd end = agent.end();
+  private static Optional<Reason> failureBeforeRemoval(MissingAgent agent, Start start) {
+    Registration last = start.last();
     SessionProcess process =
         last.evidenceSession().map(agent.at().registry()::processOf).orElse(SessionProcess.UNKNOWN);
     LastSign sign =
         LastSign.NONE
             .withProcess(last.process().map(AgentProcess::label).or(process::label))
-            .withAction(end.action());
-    if (end.failed().isPresent()) {
-      LastSign failed = sign.withTime(end.failed().get());
-      return Optional.of(
-          last.action()
-              .flatMap(StoredReasons::exitCode)
-              .<Reason>map(code -> new Exited(code, failed, Optional.empty(), last.detail()))
-              .orElseGet(() -> new Failed(last.action(), failed, ErrorClue.of(last.detail()))));
+            .withAction(start.actionBeforeError());
+    Ending.Failed failed = start.reportedError().orElse(null);
+    if (failed != null) {
+      return Optional.of(reported(failed, sign.withTime(start.failedAt().orElseThrow())));
     }
     return agent.at().registry().wasKilled(last)
         ? Optional.of(Died.silently(sign))

@@ -1,6 +1,5 @@
 package io.agentsync.internal.diagnosis.rules;
 
-import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
@@ -9,6 +8,7 @@ import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.registry.AgentFailure;
+import io.agentsync.internal.registry.Start;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -43,11 +43,13 @@ public final class FailedBlockRules {
 
   /** Returns the exception with which the agent's block has ended in this run. */
   static Optional<Absence> thrown(MissingAgent agent) {
-    AgentEnd end = agent.registered().isPresent() ? AgentEnd.NONE : agent.end();
-    return end.thrown()
+    Start last = agent.at().departed(agent.id()).orElse(null);
+    if (last == null) {
+      return Optional.empty();
+    }
+    return last.thrown()
         .filter(it -> it.run().equals(agent.here().run()))
-        .flatMap(it -> end.departed().map(at -> cause(agent.id(), it, at, end.action())))
-        .map(Absence::error);
+        .map(it -> Absence.error(cause(agent.id(), it, last.lastSign(), last.actionBeforeError())));
   }
 
   /** Applies if the agent's block has thrown an exception of its own. */

@@ -77,7 +77,7 @@ public final class GatherRules {
     return worker
         .registered()
         .map(AgentInfo::lastSeen)
-        .or(worker.end()::departed)
+        .or(worker::leftAt)
         .filter(ended -> !ended.isAfter(attempt.openedAt().wall()))
         .map(ended -> afterEarlierWork(worker, LastSign.NONE.withTime(ended), Optional.empty()));
   }
@@ -156,7 +156,7 @@ public final class GatherRules {
     if (other.isEmpty()) {
       return Optional.empty();
     }
-    Optional<Instant> ended = held.map(AgentInfo::lastSeen).or(worker.end()::departed);
+    Optional<Instant> ended = held.map(AgentInfo::lastSeen).or(worker::leftAt);
     return Optional.of(
         afterEarlierWork(worker, LastSign.seen(ended, other.get().gather()), other.get().run()));
   }
@@ -181,8 +181,7 @@ public final class GatherRules {
     Optional<LastSeen> elsewhere = worker.lastSeen().filter(seen -> seen.workerOf().isPresent());
 
     return worker
-        .end()
-        .departed()
+        .leftAt()
         .filter(left -> !left.isAfter(worker.waitBegan()) || elsewhere.isPresent())
         .map(left ->
             afterEarlierWork(

@@ -1,9 +1,8 @@
 package io.agentsync.internal.diagnosis.rules;
 
-import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.ActivitySample;
-import io.agentsync.internal.registry.Assignment;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ProcessEvidence.Blocked;
 import io.agentsync.model.ThreadEvidence;
@@ -33,8 +32,8 @@ public final class LastStall {
    * Returns whether a worker that has left a gather without delivering was stopped. The library
    * delivers for the workers that it runs, whether they return or throw.
    */
-  public static boolean isStop(AgentEnd end, Optional<Assignment> work, String gatherId) {
-    return end.thrown().isEmpty() && work.flatMap(Assignment::gather).equals(Optional.of(gatherId));
+  public static boolean isStop(Start left, String gatherId) {
+    return left.thrown().isEmpty() && left.gather().equals(Optional.of(gatherId));
   }
 
   static Optional<String> ofExit(MissingAgent agent, long code) {

@@ -1,7 +1,6 @@
 package io.agentsync.internal.diagnosis.rules;
 
 import io.agentsync.internal.diagnosis.facts.Facts;
-import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
 import io.agentsync.internal.diagnosis.facts.Facts.SessionProcess;
 import io.agentsync.internal.diagnosis.facts.TrackRecord.Pass;
 import io.agentsync.internal.diagnosis.reason.LastSign;
@@ -10,6 +9,7 @@ import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.Style;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.syncpoint.FailedCall;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
@@ -85,8 +85,13 @@ record MissingAgent(
     return at.agent(id);
   }
 
-  AgentEnd end() {
-    return at.end(id);
+  Optional<Start> lastStart() {
+    return at.lastStart(id);
+  }
+
+  /** Returns since when the agent is no longer registered. */
+  Optional<Instant> leftAt() {
+    return at.departed(id).flatMap(Start::leftAt);
   }
 
   Past past() {

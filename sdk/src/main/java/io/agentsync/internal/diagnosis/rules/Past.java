@@ -1,13 +1,14 @@
 package io.agentsync.internal.diagnosis.rules;
 
-import io.agentsync.internal.diagnosis.facts.AgentExit;
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.TrackRecord.Pass;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.model.AgentInfo;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -69,15 +70,25 @@ record Past(MissingAgent agent) {
     return Present.hasStartedSince(pass.at(), agent, at);
   }
 
-  /** Returns the agent's crashes and exits during this wait, oldest first. */
-  List<AgentExit> exitsDuringThisWait() {
+  /**
+   * Returns the starts that have ended during this wait, oldest first. A process that starts its
+   * agent again is still running, and may do so as often as it likes.
+   */
+  List<Start> endedDuringThisWait() {
     Instant began = agent.waitBegan();
     // Spares reading the history of every agent that has been running all along.
     if (agent.present().wasRunningAt(began)) {
       return List.of();
     }
-    return agent.at().registry().exits(agent.id()).stream()
-        .filter(exit -> exit.ended().isAfter(began))
-        .toList();
+    List<Start> ended = new ArrayList<>();
+    Optional<String> next = Optional.empty();
+    for (Start start : agent.at().registry().biography(agent.id()).starts().reversed()) {
+      boolean retried = next.isPresent() && next.equals(start.last().session());
+      if (!start.current() && !retried && start.endedBy().isAfter(began)) {
+        ended.add(start);
+      }
+      next = start.changes().getFirst().held().session();
+    }
+    return ended.reversed();
   }
 }

@@ -1,7 +1,6 @@
 package io.agentsync.internal.diagnosis.rules;
 
 import io.agentsync.internal.diagnosis.facts.Facts;
-import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
 import io.agentsync.internal.diagnosis.facts.Facts.SessionProcess;
 import io.agentsync.internal.diagnosis.facts.TrackRecord.Pass;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
@@ -12,10 +11,10 @@ import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
-import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
@@ -99,12 +98,15 @@ public final class Present {
     if (seen == null || last == null) {
       return false;
     }
-    AgentEnd end = registry.end(agent);
+    Optional<Start> start = registry.lastStart(agent);
     Optional<Instant> ended =
-        end.departed().or(end::failed).or(() -> held.map(AgentInfo::lastSeen));
+        held.isEmpty()
+            ? start.flatMap(Start::leftAt)
+            : start.flatMap(Start::failedAt).or(() -> held.map(AgentInfo::lastSeen));
     if (ended.filter(seen.at()::isAfter).isEmpty()) {
       return false;
-    } else if (held.isEmpty() && (end.thrown().isEmpty() || seen.workerOf().isPresent())) {
+    } else if (held.isEmpty()
+        && (start.flatMap(Start::thrown).isEmpty() || seen.workerOf().isPresent())) {
       return true;
     }
     Optional<String> session = seen.sessionOf(agent);
@@ -113,9 +115,7 @@ public final class Present {
       // The failed execution may still arrive from its cleanup.
       return session.isPresent() && !session.equals(last.session());
     }
-    if (held.isEmpty()
-        || last.detail().rootException().isPresent()
-        || last.action().flatMap(StoredReasons::exitCode).isPresent()) {
+    if (held.isEmpty() || last.hasThrown() || last.exitCode().isPresent()) {
       return true;
     } else if (held.get().liveness() != Liveness.DEAD) {
       return false;
@@ -270,7 +270,7 @@ public final class Present {
 
   /** Returns whether the agent's end may be a consequence of a wait that failed at a time. */
   boolean mayFollow(Reason end, Instant failed) {
-    if (end instanceof Died died && agent.end().failed().isEmpty()) {
+    if (end instanceof Died died && agent.lastStart().flatMap(Start::failedAt).isEmpty()) {
       return died.orderly();
     }
     boolean killed = end instanceof Exited it && ExitCodes.isSignal(it.code());

@@ -18,7 +18,6 @@ import io.agentsync.internal.diagnosis.rules.LastSeenIndex.LastSeen;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
-import io.agentsync.model.Moment;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.Sleeps;
 import java.time.Instant;
@@ -100,7 +99,7 @@ final class RunningAgentRules {
       return Optional.empty();
     }
     return Stream.concat(
-            registry.lastStatus(agent.id()).map(Moment::wall).stream(),
+            agent.lastStart().map(it -> it.lastStatus().wall()).stream(),
             agent.lastSeen().map(LastSeen::at).stream())
         .filter(info.lastSeen()::isBefore)
         .max(Comparator.naturalOrder());

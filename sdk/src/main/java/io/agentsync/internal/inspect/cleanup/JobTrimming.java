@@ -206,7 +206,10 @@ record JobTrimming(JournalStore store, Duration age, boolean dryRun, Moment now,
     try (ReplaceableJournal<AgentRecord, AgentState> journal = found.get()) {
       AgentState whole = journal.state();
       Registration oldest =
-          TrimmedAgent.oldestToKeep(whole, until, Programs.standsForProgram(name.id()))
+          TrimmedAgent.oldestToKeep(
+                  AgentJournals.biography(name, List.of(whole)),
+                  until,
+                  Programs.standsForProgram(name.id()))
               .orElse(null);
       return oldest == null
           || (journal.mayBeReplaced()

@@ -8,9 +8,8 @@ import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.judge.JobFacts;
 import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.registry.AgentState;
-import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.internal.state.JournalState;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.Gather;
@@ -168,18 +167,13 @@ record StoredJob(
                 it -> judged.add(it.forJudge(canceled, now, session -> !lives.mayLive(session)))));
     // Only a declaration is compared with the time of a death, and heartbeats cost a request.
     boolean anyDeclared = newest().anyMatch(Generation::isOnlyDeclared);
-    List<JobAgent> parts = new ArrayList<>();
-    agents.forEach((name, journal) ->
-        parts.addAll(
-            JobAgent.of(
-                name.id(),
-                Scope.ofJob(id),
-                RegistrationPeriod.of(List.of(journal)),
-                journal
-                    .registration()
-                    .flatMap(held ->
-                        lives.info(
-                            name.id(), held, anyDeclared && name.id().equals(Programs.AGENT))))));
+    List<Biography> parts = new ArrayList<>();
+    agents.forEach((name, journal) -> {
+      boolean dated = anyDeclared && name.id().equals(Programs.AGENT);
+      Biography agent = AgentJournals.biography(name, List.of(journal));
+      parts.addAll(
+          agent.with(agent.registration().flatMap(it -> lives.info(name.id(), it, dated))).byRun());
+    });
     return new JobFacts(canceled, true, judged, parts);
   }
 

@@ -4,8 +4,10 @@ import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.naming.StoredNames;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.registry.Biography;
+import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.RegistrationPeriod;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.registry.TrimmedAgent;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.OutdatedAttempts;
@@ -18,6 +20,7 @@ import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +28,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** What is outdated in one job, as far as a cleanup has read it (JOB-15). */
 final class TrimPlan {
@@ -42,6 +44,7 @@ final class TrimPlan {
   final Map<JournalName, Instant> registrations = new LinkedHashMap<>();
 
   private final Instant cutoff;
+  private final Map<JournalName, Biography> agents = new HashMap<>();
 
   /** The runs of the job's outermost program. */
   private final List<RunSpan> programRuns;
@@ -55,12 +58,14 @@ final class TrimPlan {
   TrimPlan(StoredJob job, Instant cutoff) {
     this.job = job;
     this.cutoff = cutoff;
-    AgentState program =
-        job.agents()
-            .getOrDefault(
-                AgentJournals.of(Scope.ofJob(job.id()), Programs.AGENT), new AgentState());
+    job.agents()
+        .forEach((name, state) -> agents.put(name, AgentJournals.biography(name, List.of(state))));
+    JournalName outermost = AgentJournals.of(Scope.ofJob(job.id()), Programs.AGENT);
+    AgentState program = job.agents().getOrDefault(outermost, new AgentState());
     this.programRuns =
-        RegistrationPeriod.of(List.of(program)).stream().map(it -> span(it, false)).toList();
+        AgentJournals.biography(outermost, List.of(program)).starts().stream()
+            .map(it -> span(it, false))
+            .toList();
     boolean lacksRuns = program.head().filter(it -> it.after() > 0).isPresent();
     this.knownSince = lacksRuns && !programRuns.isEmpty() ? programRuns.get(0).from() : Instant.MIN;
     job.waits().forEach((name, point) -> point.gather().ifPresent(it -> planGather(name, it)));
@@ -82,22 +87,22 @@ final class TrimPlan {
   /** Returns what is outdated in a gather of this job, which may have been read again. */
   Optional<OutdatedAttempts> outdated(JournalName name, Gather newest) {
     List<RunSpan> runs = new ArrayList<>(programRuns);
-    job.agents()
-        .forEach((agent, state) -> {
-          if (agent.id().equals(WorkerNames.ofBatch(name.id())) || Programs.isNested(agent.id())) {
-            RegistrationPeriod.of(List.of(state)).stream()
-                .filter(it -> !it.from().isBefore(knownSince))
-                .forEach(it -> runs.add(span(it, true)));
-          }
-        });
+    agents.forEach((agent, life) -> {
+      if (agent.id().equals(WorkerNames.ofBatch(name.id())) || Programs.isNested(agent.id())) {
+        life.starts().stream()
+            .filter(it -> !it.from().isBefore(knownSince))
+            .forEach(it -> runs.add(span(it, true)));
+      }
+    });
     return OutdatedAttempts.of(newest, runs, cutoff)
         .map(it -> it.keeping(StoredNames.predecessors(it.workersLeft(newest), it.results())));
   }
 
-  private static RunSpan span(RegistrationPeriod run, boolean inner) {
+  private static RunSpan span(Start run, boolean inner) {
     // A program passes its beginning on in milliseconds.
     Instant from = run.from().truncatedTo(ChronoUnit.MILLIS);
-    return new RunSpan(from, run.lastSign(Optional.empty()), run.hasReturned(), inner);
+    return new RunSpan(
+        from, run.lastSign(), run.endingOfProgram() instanceof Ending.Finished, inner);
   }
 
   private void planWorkers() {
@@ -116,10 +121,10 @@ final class TrimPlan {
         });
     job.agents()
         .forEach((name, agent) -> {
-          RegistrationPeriod last = needed.contains(name.id()) ? null : latest(agent);
+          Start last = needed.contains(name.id()) ? null : life(name).latestIfAny().orElse(null);
           if (last != null
               && last.gather().filter(trimmed::contains).isPresent()
-              && !last.lastSign(Optional.empty()).isAfter(cutoff)) {
+              && !last.lastSign().isAfter(cutoff)) {
             workers.put(name, agent);
           }
         });
@@ -132,9 +137,9 @@ final class TrimPlan {
           if (agent.nextNumber() > 2 && !workers.containsKey(name) && !(program && postponed)) {
             Instant until = program ? firstFailure() : cutoff;
             if (program && !name.id().equals(Programs.AGENT)) {
-              until = beforeEnclosingRun(agent, until);
+              until = beforeEnclosingRun(life(name), until);
             }
-            if (TrimmedAgent.oldestToKeep(agent, until, program).isPresent()) {
+            if (TrimmedAgent.oldestToKeep(life(name), until, program).isPresent()) {
               registrations.put(name, until);
             }
           }
@@ -142,7 +147,7 @@ final class TrimPlan {
   }
 
   /** A run keeps all of its batches, because their number tells what it may have replayed. */
-  private Instant beforeEnclosingRun(AgentState inner, Instant until) {
+  private Instant beforeEnclosingRun(Biography inner, Instant until) {
     Registration oldest = TrimmedAgent.oldestToKeep(inner, until, true).orElse(null);
     for (RunSpan run : programRuns) {
       if (oldest != null && run.contains(oldest.since().wall())) {
@@ -155,10 +160,10 @@ final class TrimPlan {
   /** A program answers for a failed agent only while it has the run of that failure (JOB-9). */
   private Instant firstFailure() {
     Instant first = cutoff;
-    for (Map.Entry<JournalName, AgentState> agent : job.agents().entrySet()) {
-      RegistrationPeriod last = latest(agent.getValue());
+    for (Map.Entry<JournalName, Biography> agent : agents.entrySet()) {
+      Start last = agent.getValue().latestIfAny().orElse(null);
       if (last != null
-          && !last.hasFinished()
+          && !last.ending().isClean()
           && !workers.containsKey(agent.getKey())
           && last.from().isBefore(first)) {
         first = last.from();
@@ -167,9 +172,8 @@ final class TrimPlan {
     return first;
   }
 
-  private static @Nullable RegistrationPeriod latest(AgentState agent) {
-    List<RegistrationPeriod> periods = RegistrationPeriod.of(List.of(agent));
-    return periods.isEmpty() ? null : periods.getLast();
+  private Biography life(JournalName agent) {
+    return Objects.requireNonNull(agents.get(agent));
   }
 
   boolean hasTrimmedGather() {

@@ -1,16 +1,14 @@
 package io.agentsync.internal.inspect.health;
 
-import io.agentsync.internal.diagnosis.EndingKind;
-import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.judge.Program;
 import io.agentsync.internal.judge.ProgramText;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.Application;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.GuestDroppedException;
-import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.registry.RegistrationPeriod;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
@@ -37,7 +35,7 @@ final class AgentTroubles {
   private AgentTroubles() {}
 
   static AgentTrouble ofProgram(Program program, List<JobWait> waitsLeft, Concern concern) {
-    JobAgent agent = program.agent();
+    Biography agent = program.agent();
     ProgramText text = new ProgramText(program, waitsLeft);
     Map<String, Long> leftBehind = new TreeMap<>();
     waitsLeft.forEach(it -> leftBehind.put(it.id(), it.status().decisiveGeneration()));
@@ -46,7 +44,7 @@ final class AgentTroubles {
         agent.scope(),
         HealthProblem.Type.AGENT_DOWN,
         concern,
-        agent.latest().from(),
+        agent.latest().heldSince(),
         Optional.of(agent.lastSign()),
         program.ending() instanceof Ending.Died,
         agent.deathsInARow(),
@@ -64,13 +62,13 @@ final class AgentTroubles {
         teamsOf(agent));
   }
 
-  static AgentTrouble of(JobAgent agent, Concern concern) {
+  static AgentTrouble of(Biography agent, Concern concern) {
     Ending ending = agent.ending();
     Optional<Ending.Failed> error =
         ending instanceof Ending.Failed it ? Optional.of(it) : agent.latest().reportedError();
     Optional<String> thrown = error.flatMap(Ending.Failed::thrown).map(AgentFailure::error);
     Optional<String> action = error.flatMap(Ending.Failed::action);
-    Optional<Long> exitCode = action.flatMap(StoredReasons::exitCode);
+    Optional<Long> exitCode = error.flatMap(Ending.Failed::exitCode);
     String message;
     if (error.isEmpty()) {
       message =
@@ -107,7 +105,7 @@ final class AgentTroubles {
             ? HealthProblem.Type.FAILED_BLOCK
             : HealthProblem.Type.AGENT_DOWN,
         concern,
-        agent.latest().from(),
+        agent.latest().heldSince(),
         ending.isFailure() ? Optional.of(agent.lastSign()) : Optional.empty(),
         ending instanceof Ending.Died,
         agent.deathsInARow(),
@@ -133,14 +131,11 @@ final class AgentTroubles {
   }
 
   /** Describes a crash loop by its latest crash, so that it is recognized as the same problem. */
-  static AgentTrouble ofLoop(JobAgent agent, List<RegistrationPeriod> crashes, Instant now) {
-    RegistrationPeriod latest = crashes.get(0);
-    // The process that is running now says nothing about the one that has crashed.
-    Optional<AgentInfo> info = latest.current() ? agent.info() : Optional.empty();
-    AgentTrouble last =
-        of(new JobAgent(agent.name(), agent.scope(), List.of(latest), info), Concern.UNHEALTHY);
+  static AgentTrouble ofLoop(Biography agent, List<Start> crashes, Instant now) {
+    Start latest = crashes.get(0);
+    AgentTrouble last = of(agent.only(List.of(latest)), Concern.UNHEALTHY);
     Optional<String> withoutError =
-        EndingKind.of(latest, info) == EndingKind.EXIT
+        latest.ending() instanceof Ending.Exited
             ? Optional.of("called System.exit")
             : Optional.of("died").filter(any -> last.died());
     String loop =
@@ -151,7 +146,7 @@ final class AgentTroubles {
         agent.scope(),
         HealthProblem.Type.CRASH_LOOP,
         Concern.UNHEALTHY,
-        agent.latest().from(),
+        agent.latest().heldSince(),
         Optional.empty(),
         /* died= */ false,
         0,
@@ -170,18 +165,17 @@ final class AgentTroubles {
   }
 
   /** A member that crashes again as it starts, before it can rejoin, is still a member. */
-  private static TeamTies teamsOf(JobAgent agent) {
-    List<RegistrationPeriod> periods = agent.periods();
-    int first = periods.size() - 1;
-    while (first > 0 && !periods.get(first - 1).hasLeft()) {
+  private static TeamTies teamsOf(Biography agent) {
+    List<Start> starts = agent.starts();
+    int first = starts.size() - 1;
+    while (first > 0 && !starts.get(first - 1).hasLeft()) {
       first--;
     }
     return new TeamTies(
-        periods.get(first).from(),
-        periods.subList(first, periods.size()).stream()
+        starts.get(first).from(),
+        starts.subList(first, starts.size()).stream()
             .flatMap(it -> it.changes().stream())
-            .flatMap(it -> it.registration().stream())
-            .flatMap(it -> it.reported().newTeam().stream())
+            .flatMap(it -> it.held().reported().newTeam().stream())
             .filter(it -> it.standing().isMember())
             .map(Application::phases)
             .distinct()
@@ -189,7 +183,7 @@ final class AgentTroubles {
         guestPlace(agent));
   }
 
-  private static Optional<GuestPlace> guestPlace(JobAgent agent) {
+  private static Optional<GuestPlace> guestPlace(Biography agent) {
     Optional<GuestPlace> place = agent.latest().last().guestPlace();
     return switch (agent.ending()) {
       case Ending.Died _ -> place;
@@ -203,7 +197,7 @@ final class AgentTroubles {
 
   /** The exit code of a signal says what has happened, and any other code does not. */
   private static boolean hasOnlyExitCode(Ending.Failed failed) {
-    Optional<Long> code = failed.action().flatMap(StoredReasons::exitCode);
+    Optional<Long> code = failed.exitCode();
     return failed.detail().errorLine().isEmpty()
         && code.isPresent()
         && !ExitCodes.isSignal(code.get());

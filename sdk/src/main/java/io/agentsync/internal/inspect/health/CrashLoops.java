@@ -1,9 +1,8 @@
 package io.agentsync.internal.inspect.health;
 
-import io.agentsync.internal.diagnosis.EndingKind;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Ending;
-import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.registry.RegistrationPeriod;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,32 +21,21 @@ final class CrashLoops {
   private CrashLoops() {}
 
   /** Returns the recent crashes, the latest first, or none if they are too few to be a loop. */
-  static List<RegistrationPeriod> of(JobAgent agent, Instant now) {
-    List<RegistrationPeriod> periods = agent.periods();
-    List<RegistrationPeriod> crashes = new ArrayList<>();
-    for (int i = periods.size() - 1; i >= 0; i--) {
-      RegistrationPeriod period = periods.get(i);
-      EndingKind kind = EndingKind.of(period, agent.info());
-      if (kind == EndingKind.SUCCESS) {
+  static List<Start> of(Biography agent, Instant now) {
+    List<Start> crashes = new ArrayList<>();
+    for (Start start : agent.starts().reversed()) {
+      Ending ending = start.ending();
+      if (ending instanceof Ending.Finished || ending instanceof Ending.Removed) {
         break;
+      } else if (ending.isCrash() && !start.endedBy().plus(RECENT).isBefore(now)) {
+        crashes.add(start);
       }
-      if (kind != EndingKind.CRASH && kind != EndingKind.EXIT) {
-        continue;
-      }
-      // A death has no time of its own, and the last record may be hours older.
-      boolean restarted =
-          period.ending(agent.info()) instanceof Ending.Died && i + 1 < periods.size();
-      Instant at = restarted ? periods.get(i + 1).from() : period.lastSign(agent.info());
-      if (at.plus(RECENT).isBefore(now)) {
-        break;
-      }
-      crashes.add(period);
     }
     return crashes.size() < FEWEST_ENDINGS ? List.of() : crashes;
   }
 
   /** Returns the words that say for how long the agent of a loop has been running, if it is. */
-  static String runningAgain(JobAgent agent, Instant now) {
+  static String runningAgain(Biography agent, Instant now) {
     return agent.ending() instanceof Ending.Running
         ? ", and has been running again for " + Phrases.since(agent.latest().from(), now)
         : "";

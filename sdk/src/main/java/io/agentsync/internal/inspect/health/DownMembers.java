@@ -1,8 +1,8 @@
 package io.agentsync.internal.inspect.health;
 
-import io.agentsync.internal.diagnosis.EndingKind;
 import io.agentsync.internal.inspect.Examination;
-import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Biography;
+import io.agentsync.internal.registry.Ending;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Team;
@@ -17,7 +17,7 @@ import java.util.Set;
  */
 record DownMembers(Examination read, List<WaitStatus> waits) {
 
-  List<JobAgent> of(Team team, Set<String> running) {
+  List<Biography> of(Team team, Set<String> running) {
     List<ScopedName> absent =
         team.members().stream()
             .filter(it -> !running.contains(it))
@@ -27,12 +27,12 @@ record DownMembers(Examination read, List<WaitStatus> waits) {
       return List.of();
     }
     // All runs share their agents, so an agent of that name may have moved on to another run.
-    List<JobAgent> members =
+    List<Biography> members =
         read.withHistories(absent).stream()
             .filter(it -> it.latest().run().equals(team.scope().run()))
             .toList();
     // Only a member's return shows that a team has finished. The others may be closing down.
-    if (members.stream().anyMatch(DownMembers::hasReturned)) {
+    if (members.stream().anyMatch(it -> it.latest().hasReturned())) {
       return List.of();
     }
     return members.stream()
@@ -40,20 +40,17 @@ record DownMembers(Examination read, List<WaitStatus> waits) {
         .toList();
   }
 
-  private static boolean hasReturned(JobAgent member) {
-    return EndingKind.of(member.latest(), member.info()) == EndingKind.SUCCESS
-        && member.latest().end().filter(it -> !it.byAnother()).isPresent();
-  }
-
-  private static boolean isDown(JobAgent member) {
-    return switch (EndingKind.of(member.latest(), member.info())) {
-      case STOP, CRASH, PASSED_ON -> true;
-      case NONE, SUCCESS, EXIT -> false;
+  private static boolean isDown(Biography member) {
+    return switch (member.ending()) {
+      case Ending.Stopped _, Ending.Failed _, Ending.PassedOn _ -> true;
+      case Ending.Exited it -> it.inRun();
+      case Ending.Died it -> !it.idle();
+      case Ending.Running _, Ending.Finished _, Ending.Removed _, Ending.Replaced _ -> false;
     };
   }
 
   /** The others may have excused the member, or formed a smaller team with other phases. */
-  private boolean haveContinuedWithout(JobAgent member, Team team, Set<String> running) {
+  private boolean haveContinuedWithout(Biography member, Team team, Set<String> running) {
     Instant ended = member.lastSign();
     return waits.stream()
         .filter(it -> it.scope().equals(team.scope()) && it.countsAs(SyncState.COMPLETED))

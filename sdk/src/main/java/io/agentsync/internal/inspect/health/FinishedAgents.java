@@ -1,9 +1,8 @@
 package io.agentsync.internal.inspect.health;
 
 import io.agentsync.internal.evidence.Registries;
-import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.view.StoreView;
-import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.ScopedName;
 import java.time.Instant;
@@ -23,13 +22,13 @@ public record FinishedAgents(StoreView store, TimeSource time) {
     registries.prefetch(agents);
     Map<ScopedName, Instant> finished = new HashMap<>();
     for (ScopedName agent : agents) {
-      registries
-          .in(SyncSpaces.syncPoints(agent.scope()))
-          .latest(agent.id())
-          .map(JobAgent::latest)
-          .filter(it -> it.hasLeft() && it.reportedError().isEmpty())
-          .filter(it -> it.stop().isEmpty() && !it.last().stopped())
-          .ifPresent(it -> finished.put(agent, it.from()));
+      Start last = registries.biography(agent).latestIfAny().orElse(null);
+      if (last != null
+          && last.hasLeft()
+          && last.ending().isDone()
+          && last.reportedError().isEmpty()) {
+        finished.put(agent, last.heldSince());
+      }
     }
     return finished;
   }

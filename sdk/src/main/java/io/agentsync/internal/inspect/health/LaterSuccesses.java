@@ -1,14 +1,11 @@
 package io.agentsync.internal.inspect.health;
 
 import io.agentsync.internal.follow.AgentJournals;
-import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.JobIndex;
 import io.agentsync.internal.inspect.SettledJob;
-import io.agentsync.internal.registry.AgentRecord;
-import io.agentsync.internal.registry.AgentState;
-import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.registry.RegistrationPeriod;
+import io.agentsync.internal.registry.Biography;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
@@ -31,7 +28,6 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
@@ -120,7 +116,7 @@ public final class LaterSuccesses {
           .forEach(it -> waits.merge(key(name), it.at(), latest));
     }
     for (JournalName name : store.list(AgentJournals.in(job.covered()))) {
-      finished(new JournalReader<>(AgentJournals.KIND, store), name)
+      finished(AgentJournals.wholeBiography(store, name))
           .forEach(it -> agents.merge(key(name), it.at(), latest));
     }
     return new SettledJob.Successes(waits, agents);
@@ -203,31 +199,27 @@ public final class LaterSuccesses {
             .flatMap(this::journals)
             .filter(it -> it.id().contains(key))
             .toList();
-    JournalReader<AgentRecord, AgentState> reader =
-        new JournalReader<>(AgentJournals.KIND, listed().view().prefetch(names));
+    StoreView batch = listed().view().prefetch(names);
     return new Search(
         names.iterator(),
         name ->
-            finished(reader, name)
+            finished(AgentJournals.wholeBiography(batch, name))
                 .filter(it -> key(new ScopedName(name.id(), it.scope())).equals(key))
                 .toList(),
         new ArrayList<>(listed().agents().getOrDefault(key, List.of())));
   }
 
-  private static Stream<Success> finished(
-      JournalReader<AgentRecord, AgentState> reader, JournalName name) {
-    List<RegistrationPeriod> periods = RegistrationPeriod.of(AgentJournals.readAll(reader, name));
-    return JobAgent.of(name.id(), SyncSpaces.scopeOf(name.space()), periods, Optional.empty())
-        .stream()
-        .filter(it -> hasSucceeded(it.latest(), periods.size() > 1 && !it.scope().isJob()))
+  private static Stream<Success> finished(Biography agent) {
+    return agent.byRun().stream()
+        .filter(it -> hasSucceeded(it.latest(), agent.starts().size() > 1 && !it.scope().isJob()))
         .map(it -> new Success(it.scope(), it.latest().from()));
   }
 
   /** A shared agent that was restarted may serve its next run for as long as its service lives. */
-  private static boolean hasSucceeded(RegistrationPeriod period, boolean restarted) {
-    return period.current()
-        ? restarted && period.reportedError().isEmpty()
-        : period.hasFinished() && period.end().isPresent();
+  private static boolean hasSucceeded(Start start, boolean restarted) {
+    return start.current()
+        ? restarted && start.reportedError().isEmpty()
+        : start.ending().isClean() && !start.end().orElseThrow().byCleanup();
   }
 
   /** Returns the IDs of a run's waits, including those in the history. */

@@ -3,8 +3,8 @@ package io.agentsync.internal.inspect.health;
 import io.agentsync.internal.evidence.AgentFacts;
 import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.registry.AgentFailure;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Ending;
-import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
@@ -47,18 +47,18 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
     List<HealthProblem> missing = new ArrayList<>();
     for (String id : required) {
       Liveness liveness = agents.agent(id).map(AgentInfo::liveness).orElse(Liveness.DEAD);
-      long exits = agents.latest(id).map(it -> recentExits(it, time.now().wall())).orElse(0L);
+      Biography agent = agents.biography(id);
+      long exits = recentExits(agent, time.now().wall());
       if (exits >= CrashLoops.FEWEST_ENDINGS) {
         String words =
             "keeps exiting: it has stopped %d times in the last %s%s"
                 .formatted(
                     exits,
                     Phrases.time(CrashLoops.RECENT),
-                    CrashLoops.runningAgain(agents.latest(id).orElseThrow(), time.now().wall()));
+                    CrashLoops.runningAgain(agent, time.now().wall()));
         missing.add(problem(id, Condition.MISSING, Optional.empty(), words));
       } else if (liveness != Liveness.ALIVE && liveness != Liveness.LATE) {
-        missing.add(
-            agents.latest(id).map(this::ended).orElseGet(() -> unknown(id, agents, required)));
+        missing.add(agent.isEmpty() ? unknown(id, agents, required) : ended(agent));
       }
     }
     return missing.stream().map(it -> withError(it, troubled)).toList();
@@ -92,10 +92,10 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
     return AgentProblems.withErrors(missing.toBuilder().errors(errors).build(), troubled);
   }
 
-  static long recentExits(JobAgent agent, Instant now) {
+  static long recentExits(Biography agent, Instant now) {
     Instant since = now.minus(CrashLoops.RECENT);
-    return agent.periods().stream()
-        .filter(it -> it.hasLeft() && it.lastSign(Optional.empty()).isAfter(since))
+    return agent.starts().stream()
+        .filter(it -> it.hasLeft() && it.lastSign().isAfter(since))
         .count();
   }
 
@@ -109,7 +109,7 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
             + NearNames.question(NearNames.of(id, others)));
   }
 
-  private HealthProblem ended(JobAgent agent) {
+  private HealthProblem ended(Biography agent) {
     String id = agent.name();
     Ending ending = agent.ending();
     if (ending instanceof Ending.Running) {
@@ -125,7 +125,7 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
           words.formatted(ago(info.lastSeen()), info.liveness()));
     }
     String ago = ago(agent.lastSign());
-    if (ending instanceof Ending.Finished) {
+    if (ending.isClean()) {
       String words = "is not running: it stopped or was deregistered %s ago";
       return problem(id, Condition.MISSING, Optional.of(agent.lastSign()), words.formatted(ago));
     }

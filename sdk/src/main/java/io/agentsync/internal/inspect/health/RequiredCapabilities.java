@@ -2,8 +2,7 @@ package io.agentsync.internal.inspect.health;
 
 import io.agentsync.internal.evidence.AgentFacts;
 import io.agentsync.internal.evidence.Registries;
-import io.agentsync.internal.registry.Ending;
-import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.model.Liveness;
@@ -94,12 +93,13 @@ public record RequiredCapabilities(StoreView store, TimeSource time, Scope scope
     registries.prefetch(others.stream().map(it -> ScopedName.ofAgent(it, scope)).toList());
     Instant now = time.now().wall();
     return others.stream()
-        .flatMap(it -> agents.latest(it).stream())
+        .map(agents::biography)
         .filter(it ->
-            it.ending() instanceof Ending.Finished
+            !it.isEmpty()
+                && it.ending().isClean()
                 && it.latest().last().profile().capabilities().contains(capability))
         .filter(it -> RequiredAgents.recentExits(it, now) < CrashLoops.FEWEST_ENDINGS)
-        .map(JobAgent::lastSign)
+        .map(Biography::lastSign)
         .sorted(Comparator.reverseOrder())
         .skip(lacking - 1L)
         .findFirst();

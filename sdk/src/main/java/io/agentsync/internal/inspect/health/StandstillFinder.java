@@ -4,7 +4,7 @@ import io.agentsync.internal.diagnosis.rules.Present;
 import io.agentsync.internal.evidence.Silence;
 import io.agentsync.internal.inspect.Examination;
 import io.agentsync.internal.registry.Application;
-import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentActivity.Step;
@@ -312,7 +312,7 @@ final class StandstillFinder {
     return read
         .withHistories(members.stream().map(it -> ScopedName.ofAgent(it, scope)).toList())
         .stream()
-        .map(JobAgent::lastSign)
+        .map(Biography::lastSign)
         .max(Comparator.naturalOrder());
   }
 
@@ -345,8 +345,9 @@ final class StandstillFinder {
     if (since == null) {
       return Optional.empty();
     }
-    List<JobAgent> down = downMembers.of(team, names);
-    QuietTeam quiet = new QuietTeam(team, Names.sorted(down.stream().map(JobAgent::name).toList()));
+    List<Biography> down = downMembers.of(team, names);
+    QuietTeam quiet =
+        new QuietTeam(team, Names.sorted(down.stream().map(Biography::name).toList()));
     quietTeams.add(quiet);
     // A member that has started since another went down may only be looking for that member.
     List<String> mayBeStuck =

@@ -1,8 +1,8 @@
 package io.agentsync.internal.inspect.health;
 
 import io.agentsync.internal.diagnosis.rules.Present;
-import io.agentsync.internal.evidence.AgentFacts;
 import io.agentsync.internal.evidence.Subject;
+import io.agentsync.internal.evidence.WholeRegistry;
 import io.agentsync.internal.inspect.ArchivedWaits;
 import io.agentsync.internal.inspect.Examination;
 import io.agentsync.internal.inspect.Examination.Examined;
@@ -14,9 +14,9 @@ import io.agentsync.internal.judge.JobJudge;
 import io.agentsync.internal.judge.JobVerdict;
 import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.judge.Program;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Ending;
-import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.registry.RegistrationPeriod;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
@@ -73,8 +73,8 @@ final class TroubledAgents {
   /** Takes the waits of one job or run, or those outside them. */
   void add(Examined read) {
     Scope scope = SyncSpaces.scopeOf(read.space());
-    List<JobAgent> agents = read.diagnoser().unfinishedAgents(scope);
-    List<JobAgent> troubled = troubled(agents);
+    List<Biography> agents = read.diagnoser().unfinishedAgents(scope);
+    List<Biography> troubled = troubled(agents);
     if (scope.isJob()) {
       if (!troubled.isEmpty() || agents.stream().anyMatch(Program::mayHaveFailed)) {
         addJob(troubled, read.diagnoser().verdict(scope));
@@ -110,22 +110,22 @@ final class TroubledAgents {
     return lastFailedRuns;
   }
 
-  private static List<JobAgent> troubled(List<JobAgent> agents) {
+  private static List<Biography> troubled(List<Biography> agents) {
     return agents.stream().filter(it -> it.ending().needsAttention()).toList();
   }
 
   /**
    * A job's workers and its program have their own rules, and an agent that is down fails its job.
    */
-  private static boolean isSupervised(JobAgent agent) {
+  private static boolean isSupervised(Biography agent) {
     return agent.ending() instanceof Ending.Running
         && agent.latest().gather().isEmpty()
         && !Programs.standsForProgram(agent.name());
   }
 
-  private void noteLoop(JobAgent agent) {
+  private void noteLoop(Biography agent) {
     Instant now = time.now().wall();
-    List<RegistrationPeriod> crashes = CrashLoops.of(agent, now);
+    List<Start> crashes = CrashLoops.of(agent, now);
     if (!crashes.isEmpty()) {
       loops.add(AgentTroubles.ofLoop(agent, crashes, now));
     }
@@ -142,7 +142,7 @@ final class TroubledAgents {
         });
   }
 
-  private void addJob(List<JobAgent> troubled, JobVerdict verdict) {
+  private void addJob(List<Biography> troubled, JobVerdict verdict) {
     Map<String, Concern> concerns = new HashMap<>();
     verdict.failed().forEach(it -> concerns.put(it.name(), Concern.FAILS_ITS_JOB));
     verdict.working().forEach(it -> concerns.put(it.name(), Concern.UNHEALTHY));
@@ -158,7 +158,7 @@ final class TroubledAgents {
             it -> ofJobs.add(AgentTroubles.of(it, concerns.getOrDefault(it.name(), Concern.NONE))));
   }
 
-  private JobVerdict judge(Scope scope, List<Subject> waits, List<JobAgent> agents) {
+  private JobVerdict judge(Scope scope, List<Subject> waits, List<Biography> agents) {
     boolean canceled = jobs.cancellation(scope).isPresent();
     // The diagnosis reports the gathers that have lost their lead, so no session is read here.
     List<JobWait> judged =
@@ -169,7 +169,7 @@ final class TroubledAgents {
   /** Returns the agents that all runs share, followed by the agents of jobs. */
   List<AgentTrouble> finish(Examination examination, List<Team> teams) {
     List<AgentTrouble> all =
-        new ArrayList<>(covered.isJob() ? List.of() : ofShared(examination.sharedAgents()));
+        new ArrayList<>(covered.isJob() ? List.of() : ofShared(examination.sharedAgents().whole()));
     all.addAll(ofJobs);
     Instant now = time.now().wall();
     all.replaceAll(it ->
@@ -196,8 +196,8 @@ final class TroubledAgents {
         : loops.stream().filter(it -> it.name().equals(agent.name())).findFirst().orElse(agent);
   }
 
-  private List<AgentTrouble> ofShared(AgentFacts registry) {
-    Map<String, JobAgent> latest = new TreeMap<>();
+  private List<AgentTrouble> ofShared(WholeRegistry registry) {
+    Map<String, Biography> latest = new TreeMap<>();
     registry.scopes().stream()
         .flatMap(it -> registry.unfinishedIn(it).stream())
         .forEach(it ->
@@ -208,12 +208,12 @@ final class TroubledAgents {
     latest.values().forEach(this::noteLoop);
     Set<String> failedBlocks = failedBlocks(latest.values());
 
-    Map<Scope, List<JobAgent>> shared = new HashMap<>();
+    Map<Scope, List<Biography>> shared = new HashMap<>();
     registry.scopes().forEach(it -> shared.put(it, troubled(registry.unfinishedIn(it))));
     Map<Scope, Set<String>> failed = failuresOfRuns(shared);
     return shared.values().stream()
         .flatMap(List::stream)
-        .sorted(Comparator.comparing(JobAgent::name).thenComparing(JobAgent::lastSign))
+        .sorted(Comparator.comparing(Biography::name).thenComparing(Biography::lastSign))
         .map(it ->
             AgentTroubles.of(
                 it,
@@ -224,23 +224,23 @@ final class TroubledAgents {
   }
 
   /** Returns the blocks outside runs that have thrown, and for which no gather answers. */
-  private Set<String> failedBlocks(Collection<JobAgent> agents) {
+  private Set<String> failedBlocks(Collection<Biography> agents) {
     List<Subject> gathers =
         waitsOfRuns.getOrDefault(Scope.NONE, List.of()).stream()
             .filter(it -> it.gather().isPresent())
             .toList();
-    List<JobAgent> thrown =
+    List<Biography> thrown =
         agents.stream()
             .filter(it -> it.scope().run().isEmpty() && it.latest().gather().isEmpty())
-            .filter(it -> it.latest().end().isPresent() && it.ending().isFailure())
+            .filter(it -> it.latest().thrown().isPresent() && it.ending().isFailure())
             .toList();
     return judge(Scope.NONE, gathers, thrown).failed().stream()
-        .map(JobAgent::name)
+        .map(Biography::name)
         .collect(Collectors.toSet());
   }
 
   /** A shared agent that stays registered is a problem, whatever its run has made of it. */
-  private Concern concernOfShared(JobAgent agent, Set<String> failed) {
+  private Concern concernOfShared(Biography agent, Set<String> failed) {
     if (failed.contains(agent.name())) {
       return Concern.FAILS_ITS_JOB;
     }
@@ -251,7 +251,7 @@ final class TroubledAgents {
   }
 
   /** Reads the history only for the runs whose current waits leave a failure unanswered. */
-  private Map<Scope, Set<String>> failuresOfRuns(Map<Scope, List<JobAgent>> agents) {
+  private Map<Scope, Set<String>> failuresOfRuns(Map<Scope, List<Biography>> agents) {
     Map<Scope, Set<String>> failed = new HashMap<>();
     Map<Scope, Set<JournalName>> archived = new HashMap<>();
     agents.forEach((run, own) -> {
@@ -281,7 +281,7 @@ final class TroubledAgents {
   }
 
   /** An agent's journal may outlast the history of the wait that has answered for it. */
-  private Set<String> failuresOfRun(Scope run, List<Subject> waits, List<JobAgent> agents) {
+  private Set<String> failuresOfRun(Scope run, List<Subject> waits, List<Biography> agents) {
     Set<String> ids = waits.stream().map(it -> it.name().id()).collect(Collectors.toSet());
     Instant oldest = time.now().wall().minus(StoreCleanup.HISTORY_AGE);
     return judge(run, waits, agents).failed().stream()
@@ -289,7 +289,7 @@ final class TroubledAgents {
             it.info().isPresent()
                 || (it.lastSign().isAfter(oldest)
                     && it.latest().gather().stream().allMatch(ids::contains)))
-        .map(JobAgent::name)
+        .map(Biography::name)
         .collect(Collectors.toSet());
   }
 }

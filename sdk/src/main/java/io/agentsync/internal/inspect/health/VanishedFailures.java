@@ -135,7 +135,7 @@ public final class VanishedFailures {
         .map(JournalName::space)
         .filter(it -> !it.inJob() && it.run().isPresent())
         .findAny()
-        .ifPresent(run -> agents.in(run).recallRemovedSince(since));
+        .ifPresent(run -> agents.in(run).whole().recallRemovedSince(since, store));
     List<Found> found = new ArrayList<>();
     suspects.forEach((name, generations) -> {
       Diagnoser diagnoser =

@@ -2,15 +2,13 @@ package io.agentsync.internal.inspect.health;
 
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.follow.AgentJournals;
-import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.JobIndex;
 import io.agentsync.internal.inspect.SettledJob;
 import io.agentsync.internal.judge.FailedRun;
 import io.agentsync.internal.judge.JobWait;
-import io.agentsync.internal.registry.AgentState;
-import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.registry.RegistrationPeriod;
+import io.agentsync.internal.registry.Biography;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
@@ -63,11 +61,11 @@ public final class VanishedRuns {
   }
 
   /** Returns the latest time at which a run may have failed, from the program's current journal. */
-  static Optional<Instant> lastFailureOf(JobAgent program) {
-    List<FailedRun> runs = FailedRun.allOf(program, program.lastSign());
+  static Optional<Instant> lastFailureOf(Biography program) {
+    List<FailedRun> runs = FailedRun.allOf(program);
     // The runs before a rotation are in the history.
-    RegistrationPeriod first = program.periods().get(0);
-    if (runs.isEmpty() && first.changes().get(0).registration().orElseThrow().number() > 1) {
+    Start first = program.starts().get(0);
+    if (runs.isEmpty() && first.changes().getFirst().held().number() > 1) {
       return Optional.of(first.from());
     }
     return runs.stream().map(FailedRun::endedBy).max(Comparator.naturalOrder());
@@ -137,16 +135,7 @@ public final class VanishedRuns {
   }
 
   private List<FailedRun> failedRunsOf(Scope job, Instant until, StoreView store) {
-    List<AgentState> journals =
-        AgentJournals.readAll(new JournalReader<>(AgentJournals.KIND, store), programOf(job));
-    List<AgentState.Change> changes =
-        journals.stream().flatMap(it -> it.changes().stream()).toList();
-    if (changes.isEmpty()) {
-      return List.of();
-    }
-    JobAgent program =
-        new JobAgent(Programs.AGENT, job, RegistrationPeriod.of(journals), Optional.empty());
-    return FailedRun.allOf(program, changes.getLast().at().wall()).stream()
+    return FailedRun.allOf(AgentJournals.wholeBiography(store, programOf(job))).stream()
         .filter(it -> !it.endedBy().isBefore(since) && !it.endedBy().isAfter(until))
         .toList();
   }

@@ -4,17 +4,13 @@ import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.JournalReader.Reading;
-import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
-import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.RegistrationPeriod;
+import io.agentsync.internal.registry.Biography;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.view.StoreView;
-import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
-import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
@@ -26,7 +22,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -40,10 +36,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the past and present registrations of the agents of jobs and runs. This class is not
- * thread-safe.
- */
+/** Reads the biographies of the agents of jobs and runs. This class is not thread-safe. */
 final class JobAgentReader {
   /**
    * All runs share one registry, so an agent that no wait names is found only if its name contains
@@ -57,24 +50,20 @@ final class JobAgentReader {
   private @Nullable List<String> shared;
 
   /**
-   * The registrations of one agent.
+   * What has been read of one agent.
    *
    * @param since the time before which its archived journals have not been read
    * @param removed whether a cleanup has removed the agent, so that only its history is left
    */
-  record Read(
-      List<RegistrationPeriod> periods, Instant since, boolean removed, List<Problem> problems) {
-
-    Optional<Registration> registration() {
-      return periods.stream()
-          .filter(RegistrationPeriod::current)
-          .map(RegistrationPeriod::last)
-          .findFirst();
-    }
+  record Read(Biography agent, Instant since, boolean removed, List<Problem> problems) {
 
     /** Removing an agent from a job that stays is how an operator dismisses its failure. */
-    List<JobAgent> parts(String name, Scope registry, Optional<AgentInfo> info) {
-      return removed && registry.isJob() ? List.of() : JobAgent.of(name, registry, periods, info);
+    List<Biography> parts() {
+      return removed && agent.scope().isJob() ? List.of() : agent.byRun();
+    }
+
+    Read with(Biography probed) {
+      return new Read(probed, since, removed, problems);
     }
   }
 
@@ -88,7 +77,7 @@ final class JobAgentReader {
    *
    * @param registries jobs, or {@link Scope#NONE} for the registry that all runs share
    */
-  Map<Scope, List<JobAgent>> readAll(
+  Map<Scope, List<Biography>> readAll(
       Collection<Scope> registries, AgentReader.Omitted omitted, Consumer<Problem> problems) {
     Set<JournalName> names = new TreeSet<>();
     for (Scope registry : registries) {
@@ -99,23 +88,19 @@ final class JobAgentReader {
     }
     names.removeIf(omitted.among(names)::contains);
     StoreView batch = store.prefetch(names);
-    Map<JournalName, Read> agents = new LinkedHashMap<>();
-    names.forEach(it -> agents.put(it, read(batch, it)));
-    Map<JournalName, AgentInfo> infos = infos(agents);
-    Map<Scope, List<JobAgent>> found = new HashMap<>();
-    agents.forEach((name, read) -> {
+    Map<Scope, List<Biography>> found = new HashMap<>();
+    for (Read read : probe(names.stream().map(it -> read(batch, it)).toList())) {
       read.problems().forEach(problems);
-      read.parts(name.id(), SyncSpaces.scopeOf(name.space()), Optional.ofNullable(infos.get(name)))
-          .forEach(it -> found.computeIfAbsent(it.scope(), any -> new ArrayList<>()).add(it));
-    });
+      read.parts().forEach(it -> found.computeIfAbsent(it.scope(), _ -> new ArrayList<>()).add(it));
+    }
     return found;
   }
 
-  /** Returns the agents that are still registered, with their liveness. */
-  Map<JournalName, AgentInfo> infos(Map<JournalName, Read> agents) {
-    Map<JournalName, Registration> standing = new HashMap<>();
-    agents.forEach((name, read) -> read.registration().ifPresent(it -> standing.put(name, it)));
-    return new AgentReader(store, time).infosByName(standing, new SignsOfLifeReader(store));
+  /** Adds what has become of the agents that are still registered. */
+  List<Read> probe(Collection<Read> agents) {
+    Iterator<Biography> probed =
+        new AgentReader(store, time).probe(agents.stream().map(Read::agent).toList()).iterator();
+    return agents.stream().map(it -> it.with(probed.next())).toList();
   }
 
   /**
@@ -138,7 +123,9 @@ final class JobAgentReader {
       names.stream().limit(MOST_SEARCHED).forEach(all::add);
     }
     all.addAll(own);
-    omitted.forEach(it -> known.put(it, new Read(List.of(), Instant.MIN, true, List.of())));
+    omitted.forEach(it ->
+        known.put(
+            it, new Read(AgentJournals.biography(it, List.of()), Instant.MIN, true, List.of())));
     List<JournalName> unread =
         all.stream()
             .map(AgentJournals.in(scope)::journal)
@@ -157,9 +144,9 @@ final class JobAgentReader {
   /** Returns the runs in which the agents that have been read were working. */
   List<Scope> runs() {
     return known.values().stream()
-        .flatMap(it -> it.periods().stream())
-        .sorted(Comparator.comparing(RegistrationPeriod::from).reversed())
-        .map(RegistrationPeriod::run)
+        .flatMap(it -> it.agent().starts().stream())
+        .sorted(Comparator.comparing(Start::from).reversed())
+        .map(Start::run)
         .filter(Optional::isPresent)
         .distinct()
         .map(Scope::ofRun)
@@ -194,7 +181,8 @@ final class JobAgentReader {
       problems.addAll(it.problems());
     });
     journals.sort(Comparator.comparingLong(AgentState::epoch));
-    return new Read(RegistrationPeriod.of(journals), Instant.MIN, current.isEmpty(), problems);
+    return new Read(
+        AgentJournals.biography(name, journals), Instant.MIN, current.isEmpty(), problems);
   }
 
   /** Reads an agent's current journal, and as few archived ones as go back to a time. */
@@ -211,7 +199,7 @@ final class JobAgentReader {
         attempt(() -> Optional.of(addHistory(reader, name, since, journals)), problems)
             .orElse(beginning(journals));
     return new Read(
-        RegistrationPeriod.of(List.copyOf(journals.values())),
+        AgentJournals.biography(name, List.copyOf(journals.values())),
         reached,
         current.isEmpty(),
         problems);

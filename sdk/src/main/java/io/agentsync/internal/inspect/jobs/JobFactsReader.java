@@ -12,7 +12,7 @@ import io.agentsync.internal.judge.JobJudge;
 import io.agentsync.internal.judge.JobVerdict;
 import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.judge.Program;
-import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.view.StoreView;
@@ -68,10 +68,10 @@ final class JobFactsReader {
    *
    * @param ofRuns the agents of all runs, which share one registry
    */
-  void read(List<Scope> scopes, Map<Scope, List<JobAgent>> ofRuns, Consumer<Job> each) {
+  void read(List<Scope> scopes, Map<Scope, List<Biography>> ofRuns, Consumer<Job> each) {
     for (List<Scope> group : store.groups(scopes, AT_ONCE)) {
       // The agents come first, because a program that has ended has nothing to add to its waits.
-      Map<Scope, List<JobAgent>> ofJobs =
+      Map<Scope, List<Biography>> ofJobs =
           new JobAgentReader(store, time)
               .readAll(group.stream().filter(Scope::isJob).toList(), formerWorkers(), problems);
       List<InSpace> waits = readWaits(store, group.stream().map(SyncSpaces::syncPoints).toList());
@@ -81,7 +81,7 @@ final class JobFactsReader {
               job -> ofJobs.getOrDefault(job, List.of()));
       for (InSpace read : waits) {
         Scope scope = SyncSpaces.scopeOf(read.space());
-        List<JobAgent> agents = (scope.isJob() ? ofJobs : ofRuns).getOrDefault(scope, List.of());
+        List<Biography> agents = (scope.isJob() ? ofJobs : ofRuns).getOrDefault(scope, List.of());
         each.accept(judge(scope, read.subjects(), archived::contains, agents, sessions));
       }
     }
@@ -93,7 +93,7 @@ final class JobFactsReader {
    * @param isArchived tests whether a cleanup has moved a wait of a run to the history
    */
   Job judge(
-      Scope scope, List<Subject> waits, Predicate<JournalName> isArchived, List<JobAgent> agents) {
+      Scope scope, List<Subject> waits, Predicate<JournalName> isArchived, List<Biography> agents) {
     return judge(scope, waits, isArchived, agents, sessionsOf(waits.stream(), any -> agents));
   }
 
@@ -101,7 +101,7 @@ final class JobFactsReader {
       Scope scope,
       List<Subject> waits,
       Predicate<JournalName> isArchived,
-      List<JobAgent> agents,
+      List<Biography> agents,
       SignsOfLifeReader sessions) {
     boolean canceled = jobs.cancellation(scope).isPresent();
     List<JobWait> judged = new ArrayList<>();
@@ -115,7 +115,7 @@ final class JobFactsReader {
 
   /** A lead need not be registered, so its death may show only in its session (G-15). */
   private SignsOfLifeReader sessionsOf(
-      Stream<Subject> waits, Function<Scope, List<JobAgent>> agents) {
+      Stream<Subject> waits, Function<Scope, List<Biography>> agents) {
     SignsOfLifeReader sessions = new SignsOfLifeReader(store);
     sessions.prefetch(
         waits

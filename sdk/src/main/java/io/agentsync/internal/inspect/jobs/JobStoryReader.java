@@ -2,6 +2,7 @@ package io.agentsync.internal.inspect.jobs;
 
 import io.agentsync.internal.diagnosis.CanceledJob;
 import io.agentsync.internal.follow.ActivityJournals;
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.history.AgentLane;
@@ -16,11 +17,11 @@ import io.agentsync.internal.judge.JobVerdict;
 import io.agentsync.internal.judge.LatestRun;
 import io.agentsync.internal.naming.WorkerNames;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
+import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.RegistrationPeriod;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
-import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
@@ -128,7 +129,7 @@ public final class JobStoryReader {
         .entrySet()
         .removeIf(it ->
             !scope.isJob() && !named.contains(it.getKey().id()) && !hasWorkedHere(it.getValue()));
-    Map<JournalName, AgentInfo> infos = registry.infos(found);
+    List<Read> probed = registry.probe(found.values());
     StoreView batch =
         store.prefetch(
             found.keySet().stream()
@@ -141,33 +142,29 @@ public final class JobStoryReader {
       sessions.prefetchAgents(found.values().stream().flatMap(this::replaced).toList());
     }
     List<StoryAgent> agents = new ArrayList<>();
-    found.forEach((name, read) -> {
+    for (Read read : probed) {
+      String name = read.agent().name();
       problems.addAll(read.problems());
-      List<Instant> signs = new ArrayList<>(arrivals.getOrDefault(name.id(), List.of()));
-      replaced(read).forEach(it -> signs.add(sessions.of(name.id(), it).lastSeen(it).wall()));
-      agents.add(
-          StoryAgent.of(
-              name.id(),
-              read,
-              scope,
-              named.contains(name.id()),
-              Optional.ofNullable(infos.get(name)),
-              omitted.contains(name) ? List.of() : samples(batch, name.id(), problems),
-              signs));
-    });
+      List<Instant> signs = new ArrayList<>(arrivals.getOrDefault(name, List.of()));
+      replaced(read).forEach(it -> signs.add(sessions.of(name, it).lastSeen(it).wall()));
+      boolean isOmitted = omitted.contains(AgentJournals.of(scope, name));
+      List<Sampled> samples = isOmitted ? List.of() : samples(batch, name, problems);
+      agents.add(StoryAgent.of(read, scope, named.contains(name), samples, signs));
+    }
     return agents;
   }
 
-  /** Returns the earlier registrations whose sessions have died here. */
-  private Stream<Registration> replaced(Read agent) {
-    return agent.periods().stream()
-        .filter(it -> !it.current() && it.end().isEmpty() && it.last().session().isPresent())
+  /** Returns the last registrations of the earlier starts whose sessions have died here. */
+  private Stream<Registration> replaced(Read read) {
+    return read.agent().starts().stream()
+        .filter(it ->
+            !it.current() && it.ending() instanceof Ending.Died && it.last().session().isPresent())
         .filter(it -> scope.isJob() || it.run().equals(scope.run()))
-        .map(RegistrationPeriod::last);
+        .map(Start::last);
   }
 
-  private boolean hasWorkedHere(Read agent) {
-    return agent.periods().stream().anyMatch(it -> it.run().equals(scope.run()));
+  private boolean hasWorkedHere(Read read) {
+    return read.agent().starts().stream().anyMatch(it -> it.run().equals(scope.run()));
   }
 
   private List<Sampled> samples(StoreView batch, String agent, List<Problem> problems) {

@@ -8,10 +8,10 @@ import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.judge.LatestRun;
 import io.agentsync.internal.judge.Program;
 import io.agentsync.internal.judge.ProgramText;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Ending;
-import io.agentsync.internal.registry.JobAgent;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.RegistrationPeriod;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
@@ -173,7 +173,7 @@ record JobSummarizer(
   private Optional<Note> stoppedMembers() {
     List<String> names =
         job.verdict().stoppedMembers().stream()
-            .map(JobAgent::name)
+            .map(Biography::name)
             .sorted(NameOrder.BY_VALUE)
             .toList();
     if (names.isEmpty()) {
@@ -221,7 +221,7 @@ record JobSummarizer(
         .map(this::ofFailure);
   }
 
-  private Note ofFailure(JobAgent agent) {
+  private Note ofFailure(Biography agent) {
     Text words = Text.of("died", lastAction(agent));
     String error = "";
     if (agent.ending() instanceof Ending.Failed failed) {
@@ -242,7 +242,7 @@ record JobSummarizer(
   }
 
   /** An action from before the end of one of the agent's waits need not be what it was doing. */
-  private Text lastAction(JobAgent agent) {
+  private Text lastAction(Biography agent) {
     Registration last = agent.latest().last();
     boolean waitedSince =
         waits()
@@ -262,7 +262,7 @@ record JobSummarizer(
   }
 
   private Optional<Note> troubledAgent() {
-    for (JobAgent agent : job.verdict().working()) {
+    for (Biography agent : job.verdict().working()) {
       if (agent.ending() instanceof Ending.Running running && running.needsAttention()) {
         Set<String> name = Set.of(agent.name());
         return Optional.of(
@@ -284,12 +284,12 @@ record JobSummarizer(
   }
 
   private Optional<Note> workingAgents() {
-    List<JobAgent> working =
+    List<Biography> working =
         job.verdict().working().stream().filter(it -> it.info().isPresent()).toList();
     if (working.isEmpty()) {
       return Optional.empty();
     }
-    List<String> names = working.stream().map(JobAgent::name).toList();
+    List<String> names = working.stream().map(Biography::name).toList();
     Text doing =
         working.size() > 1
             ? Text.of(" are running")
@@ -340,11 +340,11 @@ record JobSummarizer(
         .filter(it -> !it.calledOff())
         .forEach(it -> it.status().endedAt().ifPresent(times::add));
     JobTeams teams = new JobTeams(job.facts().waits());
-    for (JobAgent agent : job.facts().agents()) {
-      List<RegistrationPeriod> periods = teams.withoutIdleStarts(agent.name(), agent.periods());
-      if (!periods.isEmpty()) {
-        times.add(periods.get(0).from());
-        times.add(periods.getLast().lastSign(agent.info()));
+    for (Biography agent : job.facts().agents()) {
+      List<Start> starts = teams.withoutIdleStarts(agent.name(), agent.starts());
+      if (!starts.isEmpty()) {
+        times.add(starts.get(0).from());
+        times.add(starts.getLast().lastSign());
       }
     }
     cancellation.ifPresent(it -> times.add(it.at()));

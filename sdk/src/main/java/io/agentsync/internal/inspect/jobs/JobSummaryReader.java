@@ -11,7 +11,7 @@ import io.agentsync.internal.inspect.jobs.JobFactsReader.Job;
 import io.agentsync.internal.inspect.jobs.JobSummarizer.Note;
 import io.agentsync.internal.judge.JobVerdict;
 import io.agentsync.internal.judge.JobWait;
-import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Space;
@@ -82,7 +82,7 @@ public final class JobSummaryReader {
     moves.keySet().forEach(id -> known.add(Scope.ofJob(id)));
     StoreView store = jobs.view().whole();
     JobFactsReader reader = new JobFactsReader(store, time, jobs, problems::add);
-    Map<Scope, List<JobAgent>> ofRuns =
+    Map<Scope, List<Biography>> ofRuns =
         new JobAgentReader(store, time)
             .readAll(
                 covered.isJob() ? List.of() : List.of(Scope.NONE), Omitted.NONE, problems::add);

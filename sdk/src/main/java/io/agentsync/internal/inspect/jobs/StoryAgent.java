@@ -8,15 +8,14 @@ import io.agentsync.internal.judge.JobVerdict;
 import io.agentsync.internal.judge.Program;
 import io.agentsync.internal.judge.ProgramText;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Ending;
-import io.agentsync.internal.registry.JobAgent;
-import io.agentsync.internal.registry.RegistrationPeriod;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.report.JobStory.Fault;
 import io.agentsync.model.report.JobStory.Span;
 import io.agentsync.model.report.JobStory.Work;
-import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
@@ -32,75 +31,64 @@ import java.util.stream.Stream;
  * What the registry knows of one agent's part in a job or run.
  *
  * @param part the agent as the judge sees it; empty if it does not count there
- * @param own the registrations that were made for the job or run
- * @param shared the registrations for any run, of which only the time of this run counts
+ * @param own the starts that were made for the job or run
+ * @param shared the starts for any run, of which only the time of this run counts
  * @param info the agent as it is now, if it is registered
  * @param signs its arrivals at phases, and the last heartbeats of its dead processes
  */
 record StoryAgent(
     String name,
-    Optional<JobAgent> part,
-    List<RegistrationPeriod> own,
-    List<RegistrationPeriod> shared,
+    Optional<Biography> part,
+    List<Start> own,
+    List<Start> shared,
     Optional<AgentInfo> info,
     List<Sampled> samples,
     NavigableSet<Instant> signs) {
 
-  /**
-   * Selects the registrations that concern a job or run. Its waits may or may not name the agent.
-   */
+  /** Selects the starts that concern a job or run. Its waits may or may not name the agent. */
   static StoryAgent of(
-      String name,
-      Read read,
-      Scope scope,
-      boolean named,
-      Optional<AgentInfo> info,
-      List<Sampled> samples,
-      List<Instant> signs) {
-    List<RegistrationPeriod> own = new ArrayList<>();
-    List<RegistrationPeriod> shared = new ArrayList<>();
-    for (RegistrationPeriod period : read.periods()) {
-      if (scope.isJob() || period.run().equals(scope.run())) {
-        own.add(period);
-      } else if (named && period.run().isEmpty()) {
-        shared.add(period);
+      Read read, Scope scope, boolean named, List<Sampled> samples, List<Instant> signs) {
+    List<Start> own = new ArrayList<>();
+    List<Start> shared = new ArrayList<>();
+    for (Start start : read.agent().starts()) {
+      if (scope.isJob() || start.run().equals(scope.run())) {
+        own.add(start);
+      } else if (named && start.run().isEmpty()) {
+        shared.add(start);
       }
     }
-    Optional<JobAgent> part =
-        read.parts(name, ScopedName.registryOf(scope), info).stream()
-            .filter(it -> it.scope().equals(scope))
-            .findFirst();
-    return new StoryAgent(name, part, own, shared, info, samples, new TreeSet<>(signs));
+    Optional<Biography> part =
+        read.parts().stream().filter(it -> it.scope().equals(scope)).findFirst();
+    return new StoryAgent(
+        read.agent().name(), part, own, shared, read.agent().info(), samples, new TreeSet<>(signs));
   }
 
-  private Optional<Fault> fault(RegistrationPeriod period) {
-    if (period.refusedAt().isPresent()) {
+  private Optional<Fault> fault(Start start) {
+    if (start.refusedAt().isPresent()) {
       String words = "was refused, because the job had already completed";
-      return period
+      return start
           .refusedAt()
           .map(at -> new Fault(at, words, ErrorDetail.NONE, Optional.empty(), Optional.empty()));
     }
-    Ending ending =
-        name.equals(Programs.AGENT) ? period.endingOfProgram(info) : period.ending(info);
-    return switch (ending) {
-      case Ending.Stopped stopped -> Optional.of(stoppedAt(stopped.at()));
-      case Ending.Died died -> Optional.of(death(period, died));
+    boolean program = name.equals(Programs.AGENT);
+    return switch (program ? start.endingOfProgram() : start.ending()) {
+      case Ending.Stopped stopped when program -> Optional.of(stoppedAt(stopped.at()));
+      case Ending.Died died -> Optional.of(death(start, died));
       case Ending.Failed failed -> Optional.of(failure(failed));
       // An error is worth showing even if the agent has continued, or has left properly.
-      case Ending.Running _, Ending.Finished _, Ending.PassedOn _ ->
-          period.reportedError().map(this::failure);
+      default -> start.reportedError().map(this::failure);
     };
   }
 
-  private Fault death(RegistrationPeriod period, Ending.Died died) {
+  private Fault death(Start start, Ending.Died died) {
     String step = died.action().map(" (%s)"::formatted).orElse("");
-    String words = period.current() ? "died" : "did not record its end";
+    String words = start.current() ? "died" : "did not record its end";
     String restarted =
-        own.stream().anyMatch(it -> it.from().isAfter(period.from()))
+        own.stream().anyMatch(it -> it.from().isAfter(start.from()))
             ? ", and was started again"
             : "";
     return new Fault(
-        lastSign(period),
+        lastSign(start),
         words + step + restarted,
         ErrorDetail.NONE,
         Optional.of(words),
@@ -141,7 +129,7 @@ record StoryAgent(
     if (!name.equals(Programs.AGENT)) {
       return faults(program.includes(part.get()) ? own.subList(0, own.size() - 1) : own, tries);
     }
-    RegistrationPeriod decisive = program.agent().latest();
+    Start decisive = program.agent().latest();
     List<Fault> faults =
         new ArrayList<>(faults(own.stream().filter(it -> !it.equals(decisive)).toList(), tries));
     if (verdict.failedProgram().isPresent()) {
@@ -157,9 +145,9 @@ record StoryAgent(
     return faults;
   }
 
-  private List<Fault> faults(List<RegistrationPeriod> periods, List<Work> tries) {
-    return periods.stream()
-        .filter(it -> !(it.ending(info) instanceof Ending.PassedOn))
+  private List<Fault> faults(List<Start> starts, List<Work> tries) {
+    return starts.stream()
+        .filter(it -> !(it.ending() instanceof Ending.PassedOn))
         .filter(it ->
             tries.stream()
                 .noneMatch(work ->
@@ -176,16 +164,16 @@ record StoryAgent(
         .flatMap(it -> Stream.of(it.from(), lastSign(it)));
   }
 
-  private Instant lastSign(RegistrationPeriod period) {
-    Instant last = period.lastSign(info);
-    if (period.end().isEmpty() && period.reportedError().isEmpty()) {
+  private Instant lastSign(Start start) {
+    Instant last = start.lastSign();
+    if (!start.ending().isClean() && start.thrown().isEmpty() && start.reportedError().isEmpty()) {
       // A member may pass many phases without a record in the registry, and then be killed.
-      Instant sign = signs.isEmpty() ? null : signs.lower(startAfter(period));
+      Instant sign = signs.isEmpty() ? null : signs.lower(startAfter(start));
       if (sign != null) {
         last = Instants.later(last, sign);
       }
       for (Sampled sample : samples) {
-        if (sample.registeredAt().toEpochMilli() == period.last().since().wall().toEpochMilli()) {
+        if (sample.registeredAt().toEpochMilli() == start.last().since().wall().toEpochMilli()) {
           last = Instants.later(last, sample.at());
         }
       }
@@ -193,16 +181,16 @@ record StoryAgent(
     return last;
   }
 
-  private Instant startAfter(RegistrationPeriod period) {
+  private Instant startAfter(Start start) {
     return Stream.concat(own.stream(), shared.stream())
-        .map(RegistrationPeriod::from)
-        .filter(period.from()::isBefore)
+        .map(Start::from)
+        .filter(start.from()::isBefore)
         .min(Comparator.naturalOrder())
         .orElse(Instant.MAX);
   }
 
-  private boolean runs(RegistrationPeriod period) {
-    return period.ending(info) instanceof Ending.Running;
+  private boolean runs(Start start) {
+    return start.ending() instanceof Ending.Running;
   }
 
   /** Returns its steps between the beginning and the end of the job. */
@@ -216,8 +204,8 @@ record StoryAgent(
   }
 
   /** A worker is done when it delivers, although a fan-out deregisters it later, in a batch. */
-  private static Instant endOfWork(RegistrationPeriod period, Instant end, List<Work> tries) {
-    if (period.gather().isEmpty()) {
+  private static Instant endOfWork(Start start, Instant end, List<Work> tries) {
+    if (start.gather().isEmpty()) {
       return end;
     }
     return tries.stream()
@@ -226,7 +214,7 @@ record StoryAgent(
                 || it.state() == Work.State.DELIVERED
                 || it.state() == Work.State.FAILED)
         .map(Work::to)
-        .filter(it -> it.isAfter(period.from()) && !it.isAfter(end))
+        .filter(it -> it.isAfter(start.from()) && !it.isAfter(end))
         .max(Comparator.naturalOrder())
         .orElse(end);
   }

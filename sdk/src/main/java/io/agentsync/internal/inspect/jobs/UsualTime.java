@@ -10,7 +10,7 @@ import io.agentsync.internal.judge.JobJudge;
 import io.agentsync.internal.judge.JobTeams;
 import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.judge.LatestRun;
-import io.agentsync.internal.registry.JobAgent;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.SignsOfLife;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.view.StoreView;
@@ -129,7 +129,7 @@ record UsualTime(
     List<JobWait> judged =
         waits.newest().stream().map(it -> it.forJudge(false, now, session -> false)).toList();
     JobTeams teams = new JobTeams(judged);
-    List<JobAgent> parts = new ArrayList<>();
+    List<Biography> parts = new ArrayList<>();
     for (Map.Entry<JournalName, Read> each :
         registry.search(other, agents, Instant.MAX, FormerWorkers.in(waits.newest())).entrySet()) {
       String name = each.getKey().id();
@@ -140,8 +140,9 @@ record UsualTime(
       // Dead or alive, an agent that is still registered rules the job out, so its session is not
       // read.
       Optional<AgentInfo> info =
-          read.registration().map(it -> it.info(name, SignsOfLife.NO_SESSION, now));
-      StoryAgent agent = StoryAgent.of(name, read, other, false, info, List.of(), List.of());
+          read.agent().registration().map(it -> it.info(name, SignsOfLife.NO_SESSION, now));
+      StoryAgent agent =
+          StoryAgent.of(read.with(read.agent().with(info)), other, false, List.of(), List.of());
       agent.part().ifPresent(parts::add);
       agent.times(teams).forEach(times::add);
     }

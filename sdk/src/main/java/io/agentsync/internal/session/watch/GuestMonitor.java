@@ -1,8 +1,9 @@
 package io.agentsync.internal.session.watch;
 
 import io.agentsync.internal.follow.TeamRegistry;
-import io.agentsync.internal.follow.TeamRegistry.Life;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Ending;
+import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.syncpoint.End;
@@ -24,7 +25,9 @@ import io.agentsync.model.Durations;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.report.GuestEnds;
+import io.agentsync.model.report.GuestPlace;
 import io.agentsync.model.report.Team;
+import io.agentsync.model.report.TeamStanding;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -185,8 +188,9 @@ final class GuestMonitor {
     TeamRegistry registry = registry().prefetching(missing);
     List<Excused> due = new ArrayList<>();
     for (String guest : missing) {
-      Life life = registry.read(guest);
-      int restarts = registry.restarts(life, call.phaseStart().orElse(attempt.waitingSince()));
+      Biography life = registry.read(guest).orElse(null);
+      Moment began = call.phaseStart().orElse(attempt.waitingSince());
+      int restarts = life == null ? 0 : life.restartsAfter(began.wall());
       Optional<String> late = reasonIfLate(guest, attempt, restarts, limits);
       reasonIfGone(guest, life, restarts, call.membership().phases())
           .or(() -> late)
@@ -197,17 +201,18 @@ final class GuestMonitor {
   }
 
   private Optional<String> reasonIfGone(
-      String guest, Life life, int restarts, List<String> phases) {
-    if (life.ending().isEmpty()) {
+      String guest, @Nullable Biography life, int restarts, List<String> phases) {
+    if (life == null) {
       return Optional.of("the guest is not registered");
     }
-    if (life.hasEndedCleanly()) {
+    if (life.ending().isClean()) {
       return Optional.of("the guest has finished or was stopped");
     }
-    if (life.isOutOf(phases)) {
+    GuestPlace place = life.registration().flatMap(Registration::guestPlace).orElse(null);
+    if (place != null && place.standing() == TeamStanding.OUT && place.phases().equals(phases)) {
       return Optional.of("the guest had stopped waiting to join");
     }
-    boolean isRunning = life.ending().get() instanceof Ending.Running;
+    boolean isRunning = life.ending() instanceof Ending.Running;
     if (restarts + (isRunning ? 0 : 1) > 1) {
       return Optional.of("the guest has ended more than once in this phase");
     }
@@ -235,7 +240,8 @@ final class GuestMonitor {
     Set<String> missing = NameSets.common(attempt.named(), open.missing());
     TeamRegistry registry = registry().prefetching(missing);
     for (String member : missing) {
-      if (registry.read(member).hasEndedCleanly() && hasLasted(new Stopped(member), GRACE)) {
+      if (registry.read(member).filter(it -> it.ending().isClean()).isPresent()
+          && hasLasted(new Stopped(member), GRACE)) {
         local.releaseGuestsInShutdown(open.number(), GuestEnds.memberStopped(member));
       }
     }

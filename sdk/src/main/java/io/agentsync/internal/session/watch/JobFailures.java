@@ -4,7 +4,6 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.RootCause;
-import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.session.watch.AgentLives.AgentLife;
 import io.agentsync.internal.session.watch.ArrivalsInJob.FailedArrival;
@@ -139,7 +138,7 @@ final class JobFailures {
         || life.state() == AgentLife.State.DEREGISTERED) {
       return Optional.empty();
     }
-    Optional<Long> code = last.action().flatMap(StoredReasons::exitCode);
+    Optional<Long> code = last.exitCode();
     // A running agent that reports ERROR may recover.
     boolean ended = life.state() == AgentLife.State.DEAD || code.isPresent();
     Moment at = new Moment(last.reported().at(), Optional.empty(), 0);

@@ -4,12 +4,11 @@ import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.follow.SyncPointJournals;
-import io.agentsync.internal.registry.AgentStart;
-import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.RegistrationPeriod;
 import io.agentsync.internal.registry.SignsOfLife;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.syncpoint.SyncPoint;
@@ -27,7 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -40,41 +38,41 @@ public final class JobTeammates {
   /** Keeps the reading of a large job's waits at a tenth of the time. */
   private static final int REST_PER_READ = 10;
 
-  /** What an agent's latest start has come to. */
-  public enum State {
-    RUNNING,
-    FINISHED,
-    /** It has failed, died or been stopped. */
-    FAILED
-  }
-
   /** A registered agent. */
-  public static final class Teammate {
-    private final AgentStart start;
-    private final Optional<Instant> refusedAt;
-    private final Supplier<State> reader;
-    private @Nullable State state;
+  public final class Teammate {
+    private final Biography agent;
+    private final SignsOfLifeReader signs;
+    private @Nullable Ending ending;
 
-    Teammate(AgentStart start, Optional<Instant> refusedAt, Supplier<State> reader) {
-      this.start = start;
-      this.refusedAt = refusedAt;
-      this.reader = reader;
+    Teammate(Biography agent, SignsOfLifeReader signs) {
+      this.agent = agent;
+      this.signs = signs;
     }
 
-    public AgentStart start() {
-      return start;
+    public Start.Beginning start() {
+      return agent.latest().beginning();
     }
 
-    /** Returns when a start of the agent was last refused (JOB-17). */
-    public Optional<Instant> refusedAt() {
-      return refusedAt;
+    /** Returns whether a start of the agent was refused after a time (JOB-17). */
+    public boolean wasRefusedAfter(Instant time) {
+      return agent.starts().stream()
+          .flatMap(it -> it.changes().stream())
+          .anyMatch(it -> it.refusal() && it.at().wall().isAfter(time));
     }
 
     /** Reads the agent's session when it is first asked, which a lone restart never does. */
-    public State state() {
-      State known = state == null ? reader.get() : state;
-      state = known;
-      return known;
+    public Ending ending() {
+      if (ending == null) {
+        ending = agent.with(agent.registration().flatMap(this::probe)).ending();
+      }
+      return ending;
+    }
+
+    private Optional<AgentInfo> probe(Registration held) {
+      SignsOfLife life = signs.probe(held);
+      return held.endedWithClient(life)
+          ? Optional.empty()
+          : Optional.of(held.info(agent.name(), life, context.time().now()));
     }
   }
 
@@ -133,45 +131,14 @@ public final class JobTeammates {
   /** An outage is retried, but an agent with a damaged journal counts as unregistered. */
   private Optional<Teammate> readIfPossible(String agent, StoreView view, SignsOfLifeReader signs) {
     try {
-      return new JournalReader<>(AgentJournals.KIND, view)
-          .read(journalOf(agent))
-          .flatMap(it ->
-              AgentStart.latestIn(it.state(), held -> signs.probe(held).provenAlive())
-                  .map(start ->
-                      new Teammate(
-                          start, refusedAt(it.state()), () -> stateOf(agent, it.state(), signs))));
+      Biography found = AgentJournals.biography(view, journalOf(agent));
+      return found.isEmpty() ? Optional.empty() : Optional.of(new Teammate(found, signs));
     } catch (StoreUnreachableException e) {
       throw e;
     } catch (StoreException e) {
       LoggerFactory.getLogger(JobTeammates.class).debug("Agent {} cannot be read.", agent, e);
       return Optional.empty();
     }
-  }
-
-  private static Optional<Instant> refusedAt(AgentState journal) {
-    return journal.changes().reversed().stream()
-        .filter(AgentState.Change::refusal)
-        .findFirst()
-        .map(it -> it.at().wall());
-  }
-
-  private State stateOf(String agent, AgentState journal, SignsOfLifeReader signs) {
-    List<RegistrationPeriod> periods = RegistrationPeriod.of(List.of(journal));
-    RegistrationPeriod last = periods.getLast();
-    Ending ending = last.ending(journal.registration().flatMap(it -> infoOf(agent, it, signs)));
-    if (ending instanceof Ending.Running) {
-      return State.RUNNING;
-    }
-    return ending instanceof Ending.Finished && last.stop().isEmpty() && !last.last().stopped()
-        ? State.FINISHED
-        : State.FAILED;
-  }
-
-  private Optional<AgentInfo> infoOf(String agent, Registration held, SignsOfLifeReader signs) {
-    SignsOfLife life = signs.probe(held);
-    return held.endedWithClient(life)
-        ? Optional.empty()
-        : Optional.of(held.info(agent, life, context.time().now()));
   }
 
   /**

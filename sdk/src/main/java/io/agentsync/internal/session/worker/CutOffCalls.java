@@ -1,9 +1,7 @@
 package io.agentsync.internal.session.worker;
 
 import io.agentsync.internal.follow.AgentJournals;
-import io.agentsync.internal.follow.JournalReader;
-import io.agentsync.internal.follow.SignsOfLifeReader;
-import io.agentsync.internal.registry.AgentStart;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.Generation;
@@ -60,11 +58,11 @@ final class CutOffCalls {
 
   /** An outage is retried, but a damaged registry must not fail a wait. */
   private boolean isReplaced(Arrive own) {
-    SignsOfLifeReader signs = new SignsOfLifeReader(context.store());
     try {
-      return new JournalReader<>(AgentJournals.KIND, StoreView.of(context.store()))
-          .read(AgentJournals.at(name, own.agent()))
-          .flatMap(it -> AgentStart.latestIn(it.state(), held -> signs.probe(held).provenAlive()))
+      return AgentJournals.biography(
+              StoreView.of(context.store()), AgentJournals.at(name, own.agent()))
+          .latestIfAny()
+          .map(Start::beginning)
           .filter(it -> !context.ids().isOwn(it.op()) && !own.at().elapsedUntil(it.at()).isZero())
           .isPresent();
     } catch (StoreUnreachableException e) {

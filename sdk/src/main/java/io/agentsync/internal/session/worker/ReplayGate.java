@@ -3,11 +3,11 @@ package io.agentsync.internal.session.worker;
 import static io.agentsync.internal.session.worker.Admission.Simple.PASS;
 
 import io.agentsync.internal.diagnosis.text.HeldCall;
+import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.session.context.Peers;
 import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.session.watch.JobTeammates;
-import io.agentsync.internal.session.watch.JobTeammates.State;
 import io.agentsync.internal.session.watch.JobTeammates.Teammate;
 import io.agentsync.internal.session.watch.RefusedReplays;
 import io.agentsync.internal.syncpoint.Generation;
@@ -156,10 +156,10 @@ final class ReplayGate {
     replay.compared = true;
     Instant began = own.start().at().wall();
     return team.entrySet().stream()
-        .filter(it -> it.getValue().refusedAt().filter(began::isBefore).isPresent())
+        .filter(it -> it.getValue().wasRefusedAfter(began))
         .map(Map.Entry::getKey)
         .min(String::compareTo)
-        .filter(any -> own.state() == State.RUNNING && !refusals.isResumed());
+        .filter(any -> own.ending() instanceof Ending.Running && !refusals.isResumed());
   }
 
   /** Only a registered agent that has been started again can be waited for, and needs a record. */
@@ -218,7 +218,7 @@ final class ReplayGate {
     away.entrySet()
         .removeIf(it ->
             !rule.isAway(it.getKey(), it.getValue().start().at())
-                || it.getValue().state() == State.FINISHED);
+                || it.getValue().ending().isDone());
     long now = context.ticker().nanos();
     long untilReading = replay.began + BEFORE_READING_THE_JOB - now;
     if (!away.isEmpty() && untilReading <= 0) {
@@ -234,7 +234,7 @@ final class ReplayGate {
     boolean lost = false;
     Duration grace = call.lossGrace();
     for (Map.Entry<String, Teammate> each : away.entrySet()) {
-      if (each.getValue().state() == State.FAILED) {
+      if (!(each.getValue().ending() instanceof Ending.Running)) {
         failed.add(each.getKey());
         long since = replay.failures.computeIfAbsent(each.getValue().start().op(), any -> now);
         lost |= grace != null && Duration.ofNanos(now - since).compareTo(grace) >= 0;

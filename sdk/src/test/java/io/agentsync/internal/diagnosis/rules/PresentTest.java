@@ -92,7 +92,7 @@ class PresentTest {
     records.put("refusal", b.refusal());
     records.put("failed-wait", b.lastFailure());
     records.put("previous", b.previous());
-    records.put("departure", b.end().departed());
+    records.put("departure", b.leftAt());
     records.put("failure", b.failure());
     records.values().removeIf(Optional::isEmpty);
 
