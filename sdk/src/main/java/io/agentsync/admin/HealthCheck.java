@@ -9,10 +9,10 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.AgentTrouble.Concern;
 import io.agentsync.model.report.Explanation;
-import io.agentsync.model.report.Grouping;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.HealthProblem.Status;
+import io.agentsync.model.report.Marking;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.StoreReport;
 import io.agentsync.model.report.WaitStatus;
@@ -121,7 +121,7 @@ public record HealthCheck(
     problems.addAll(found.problems());
     problems.sort(Comparator.comparing(it -> it.kind() != Kind.STORE));
     problems.replaceAll(this::rated);
-    return found.with(Grouping.mark(problems, found));
+    return found.with(Marking.mark(problems, found));
   }
 
   private HealthProblem rated(HealthProblem problem) {

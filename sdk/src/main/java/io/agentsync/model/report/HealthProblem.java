@@ -16,7 +16,7 @@ import java.util.TreeSet;
 
 /**
  * Something that is wrong with a wait, an agent or the store, or that will be if it lasts. A finder
- * describes it, {@code HealthCheck} decides its severity, and {@link Grouping} its status.
+ * describes it, {@code HealthCheck} decides its severity, and {@link Marking} its status.
  *
  * @param id the ID of the wait, the name of the agent, or the location of the store
  * @param run where it happened, even for an agent that all runs share

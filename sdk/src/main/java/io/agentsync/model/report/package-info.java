@@ -17,8 +17,9 @@
  *   <li><b>Diagnoses:</b> {@code WaitDiagnosis}, {@code Explanation}, {@code CheckIns}.
  *   <li><b>Advice:</b> {@code Advice}, {@code Action}, {@code Audience}, {@code PlainAdvice}.
  *   <li><b>The report and its problems:</b> {@code StoreReport}, {@code HealthProblem}, {@code
- *       Grouping}, {@code Tally}, {@code SameReason}, {@code Troubles}, {@code AgentTrouble},
- *       {@code HeldUpAgents}, {@code QuietTeam}, {@code Crashes}, {@code UnwritableStore}.
+ *       Grouping}, {@code Marking}, {@code Tally}, {@code SameReason}, {@code Troubles}, {@code
+ *       AgentTrouble}, {@code HeldUpAgents}, {@code QuietTeam}, {@code Crashes}, {@code
+ *       UnwritableStore}.
  *   <li><b>Statistics:</b> {@code WaitHistory}, {@code AgentFigures}, {@code StageRun}, {@code
  *       FailingWorker}.
  *   <li><b>Repairs and cleanups:</b> {@code WaitRepair}, {@code CancelReport}, {@code RedoReport},
