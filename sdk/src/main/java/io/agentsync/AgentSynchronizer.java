@@ -577,7 +577,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    * @throws io.agentsync.model.UnknownSyncPointException if there is no such generation
    */
   public SyncDiagnosis diagnoseSyncIssues(String syncId, long generation) {
-    return reports().diagnose(syncId, generation).toSyncDiagnosis(reports().writeObstacle());
+    return reports().judge(reports().diagnose(syncId, generation)).toSyncDiagnosis();
   }
 
   /** Diagnoses every sync point that {@link #survey} returns, reading the registry only once. */

@@ -3,7 +3,6 @@ package io.agentsync.admin;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.diagnosis.text.EndedAgentText;
 import io.agentsync.internal.inspect.health.AgentProblems;
-import io.agentsync.internal.inspect.health.WaitProblems;
 import io.agentsync.model.Names;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.AgentTrouble;
@@ -15,6 +14,7 @@ import io.agentsync.model.report.HealthProblem.Status;
 import io.agentsync.model.report.Marking;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.StoreReport;
+import io.agentsync.model.report.WaitProblems;
 import io.agentsync.model.report.WaitStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -111,7 +111,8 @@ public record HealthCheck(
       StoreReport found, Function<Map<ScopedName, AgentTrouble>, List<HealthProblem>> missing) {
     List<AgentTrouble> agents = found.grouped().agents();
     Map<ScopedName, AgentTrouble> troubled = AgentProblems.byName(agents);
-    List<HealthProblem> problems = new ArrayList<>(WaitProblems.in(found, troubled));
+    List<HealthProblem> problems = new ArrayList<>(WaitProblems.in(found));
+    problems.replaceAll(it -> AgentProblems.withErrors(it, troubled));
     agents.stream()
         .filter(it -> it.concern() != Concern.NONE && !hasForgotten(it))
         .sorted(Comparator.comparing(it -> it.type() == HealthProblem.Type.FAILED_BLOCK))

@@ -42,11 +42,11 @@ import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.StoreReport;
 import io.agentsync.model.report.StoreSnapshot;
 import io.agentsync.model.report.Story;
-import io.agentsync.model.report.Tally;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitRepair;
+import io.agentsync.model.report.WaitReport;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.Whereabouts;
 import io.agentsync.model.text.Scope;
@@ -185,7 +185,10 @@ public final class Reports {
     return judge(
         HealthCheck.ofDiagnosis(time.now().wall()),
         surveyor()
-            .diagnoseAll(index(), it -> it.status().open() || !it.healthy(), CheckIns::optional));
+            .diagnoseAll(
+                index(),
+                it -> it.status().open() || !WaitReport.of(it, Optional.empty()).tally().healthy(),
+                CheckIns::optional));
   }
 
   /**
@@ -315,18 +318,9 @@ public final class Reports {
         .map(GatherOutcomes::diagnosis);
   }
 
-  /** Returns the verdict on one wait, given the {@link #writeObstacle}. */
-  public Tally verdictOn(WaitDiagnosis wait, Optional<String> obstacle) {
-    if (obstacle.isEmpty()) {
-      return wait.tally();
-    }
-    StoreReport alone =
-        StoreReport.ofWaits(List.of(wait.point()), List.of(wait), wait.explanations(), List.of())
-            .with(
-                List.of(
-                    HealthProblem.ofStore(
-                        HealthProblem.Type.UNWRITABLE_STORE, context.location(), obstacle.get())));
-    return HealthCheck.ofDiagnosis(time.now().wall()).judge(alone, any -> List.of()).tally();
+  /** Adds the verdict to a diagnosis, which also depends on whether agents can write. */
+  public WaitReport judge(WaitDiagnosis wait) {
+    return WaitReport.of(wait, writeObstacle());
   }
 
   public Story story(String syncId) {

@@ -11,7 +11,6 @@ import io.agentsync.model.report.StoreReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
@@ -25,12 +24,7 @@ class BatchAdviceTest extends SyncJobTestBase {
   }
 
   private List<String> remedies() {
-    return InternalAccess.admin(job.synchronizer())
-        .reports()
-        .diagnose("g")
-        .toSyncDiagnosis(Optional.empty())
-        .findings()
-        .stream()
+    return job.synchronizer().diagnoseSyncIssues("g").findings().stream()
         .map(Finding::remedy)
         .toList();
   }

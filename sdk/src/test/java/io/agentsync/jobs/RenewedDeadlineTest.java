@@ -139,7 +139,7 @@ class RenewedDeadlineTest extends SyncJobTestBase {
     lead(EACH).cancel(false);
     time.advance(Duration.ofDays(1));
 
-    assertThat(reports().diagnose("g").toSyncDiagnosis(Optional.empty()).findings())
+    assertThat(reports().judge(reports().diagnose("g")).toSyncDiagnosis().findings())
         .extracting(Finding::remedy)
         .noneMatch(it -> it.contains("extend"));
   }
@@ -160,7 +160,7 @@ class RenewedDeadlineTest extends SyncJobTestBase {
 
     Agent unusedWorker = job.agent("a").join();
 
-    assertThat(reports().diagnose("g").toSyncDiagnosis(Optional.empty()).findings())
+    assertThat(reports().judge(reports().diagnose("g")).toSyncDiagnosis().findings())
         .allMatch(it -> it.severity() == Severity.INFO)
         .extracting(Finding::code)
         .containsExactly("missing-agents");

@@ -117,10 +117,7 @@ public final class ChangesCheck {
     memory = tracker.memory();
     mail.add(changes, lines);
 
-    if (!changes.complete()) {
-      return ExitCode.STORE;
-    }
-    return report.tally().healthy() ? ExitCode.DONE : ExitCode.FINDINGS;
+    return changes.complete() ? ExitCode.of(report.tally()) : ExitCode.STORE;
   }
 
   private void print() {

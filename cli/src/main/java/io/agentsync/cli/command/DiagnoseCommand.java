@@ -29,6 +29,7 @@ import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.StoreReport;
 import io.agentsync.model.report.UnwritableStore;
 import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.WaitReport;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
@@ -112,22 +113,19 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
       diagnosis = call.forPeople() && !call.verbose() ? Grouping.events(diagnosis) : diagnosis;
       ProgressMark progress =
           new ProgressReader(call.admin().reports(), call.now()).ofDiagnoses(List.of(diagnosis));
-      Optional<String> obstacle = call.admin().reports().writeObstacle();
+      WaitReport judged = call.admin().reports().judge(diagnosis);
       DiagnosisReport report =
           new DiagnosisReport(
               synchronizer.location(),
               call.now(),
-              diagnosis,
+              judged,
               progress,
               call.verbose(),
-              obstacle,
-              call.admin().reports().verdictOn(diagnosis, obstacle),
               call.forPeople() && mayLackMembers(diagnosis)
                   ? call.admin().reports().report().quietTeams()
                   : List.of());
       call.answers().print(report);
-      obstacle.ifPresent(this::printUnwritable);
-      boolean healthy = obstacle.isEmpty() && diagnosis.healthy();
+      judged.unwritable().ifPresent(this::printUnwritable);
       if (earlier && wanted.generation() != latest.generation()) {
         String noun = diagnosis.point().gather().isPresent() ? "attempt" : "generation";
         call.messages()
@@ -136,7 +134,9 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
                     ? "The latest wait at %s is in round %d.".formatted(syncId, round.get())
                     : "The latest %s of %s is %d.".formatted(noun, syncId, latest.generation()));
       }
-      if (!earlier && healthy && diagnosis.point().team().filter(it -> !it.running()).isPresent()) {
+      if (!earlier
+          && judged.tally().healthy()
+          && diagnosis.point().team().filter(it -> !it.running()).isPresent()) {
         call.messages()
             .printNote(
                 Text.of(
@@ -144,8 +144,8 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
                     call.command(call.scope(), "diagnose")));
       }
       call.messages().printProblems(diagnosis.problems());
-      ExitCode code = healthy ? ExitCode.DONE : ExitCode.FINDINGS;
-      return fixed(List.of(diagnosis.point()), diagnosis.explanations(), code);
+      return fixed(
+          List.of(diagnosis.point()), diagnosis.explanations(), ExitCode.of(judged.tally()));
     } catch (UnreadableSyncPointException e) {
       call.answers().print(new UnreadableReport(synchronizer.location(), syncId, e.problems()));
       return ExitCode.STORE;

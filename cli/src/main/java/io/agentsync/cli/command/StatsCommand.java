@@ -229,9 +229,7 @@ final class StatsCommand extends Subcommand<Object> {
         new EmptyReport(call, synchronizer).unknownRun().ifPresent(call.messages()::printNote);
       }
       ExitCode code = call.messages().printProblems(report.problems());
-      return code == ExitCode.DONE && checks && !found.counting().isEmpty()
-          ? ExitCode.FINDINGS
-          : code;
+      return code == ExitCode.DONE && checks ? ExitCode.of(found.tally()) : code;
     }
   }
 

@@ -1,6 +1,7 @@
 package io.agentsync.cli.invocation;
 
 import io.agentsync.model.Delivery;
+import io.agentsync.model.report.Tally;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -33,6 +34,11 @@ public enum ExitCode {
       case LATE, TOO_LARGE -> FINDINGS;
       case UNEXPECTED -> UNKNOWN;
     };
+  }
+
+  /** Returns the exit code for a verdict. */
+  public static ExitCode of(Tally verdict) {
+    return verdict.healthy() ? DONE : FINDINGS;
   }
 
   /** Returns the code with which a shell reports a signal, such as {@code INT}. */

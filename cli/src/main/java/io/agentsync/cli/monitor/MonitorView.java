@@ -18,6 +18,7 @@ import io.agentsync.model.report.Action;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.WaitReport;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
@@ -260,11 +261,9 @@ public final class MonitorView {
           new DiagnosisReport(
               state.store(),
               now,
-              diagnosis.get(),
+              WaitReport.of(diagnosis.get(), Optional.empty()),
               state.progress(),
               false,
-              Optional.empty(),
-              diagnosis.get().tally(),
               List.of());
       return DiagnosisText.lines(report, style.within(size.columns())).stream()
           .flatMap(line -> TextWrapper.of(line, size.columns()).stream())

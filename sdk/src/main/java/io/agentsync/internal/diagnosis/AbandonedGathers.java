@@ -67,6 +67,12 @@ public final class AbandonedGathers {
         found.errorDetails());
   }
 
+  /** Returns whether a diagnosis has anything that {@code withoutAlarms} could take out. */
+  public static boolean hasAlarms(WaitDiagnosis found) {
+    return found.explanations().stream().anyMatch(Explanation::urgent)
+        || found.remarks().stream().anyMatch(HealthProblem::counts);
+  }
+
   static boolean isAboutTheStore(HealthProblem it) {
     return ABOUT_THE_STORE.contains(it.code());
   }

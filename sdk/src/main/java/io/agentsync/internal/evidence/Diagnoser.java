@@ -277,7 +277,7 @@ public final class Diagnoser {
     WaitDiagnosis found =
         Diagnosis.of(
             facts(subject, cleanedUp), point, own, lostLead(subject), hints(subject), audience);
-    return !found.healthy() && harmless().contains(subject.name().id())
+    return AbandonedGathers.hasAlarms(found) && harmless().contains(subject.name().id())
         ? AbandonedGathers.withoutAlarms(found, inProgram(), agents)
         : found;
   }

@@ -101,8 +101,7 @@ public record StoreReport(
 
   /** Returns the verdict. Each part of the store that may be {@link #hidden} is an error. */
   public Tally tally() {
-    Tally found = Tally.of(counting().stream().map(HealthProblem::severity));
-    return new Tally(found.errors() + hidden().size(), found.warnings());
+    return Tally.of(problems, hidden().size());
   }
 
   /** Returns whether no wait has a problem, and no agent has failed its job or run. */
@@ -157,7 +156,7 @@ public record StoreReport(
         .ifPresent(it -> found.add(0, new Problem(location, new UnwritableStore(it).sentence())));
     List<Cause> causes = Explanation.toCauses(all.causes());
     return new StoreDiagnosis(
-        diagnoses.stream().map(it -> it.toSyncDiagnosis(unwritable())).toList(),
+        diagnoses.stream().map(it -> WaitReport.of(it, unwritable()).toSyncDiagnosis()).toList(),
         Blocker.among(causes),
         found,
         causes);

@@ -4,16 +4,27 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.text.Phrases;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 
-/** The numbers of errors and warnings, which every format shows as the verdict. */
-public record Tally(long errors, long warnings) {
-  public static final Tally HEALTHY = new Tally(0, 0);
+/**
+ * The numbers of errors and warnings, from which every format takes its verdict and its exit code.
+ *
+ * @param unreadable how many of the errors are parts of the store that cannot be read
+ */
+public record Tally(long errors, long warnings, long unreadable) {
+  public static final Tally HEALTHY = new Tally(0, 0, 0);
 
-  public static Tally of(Stream<Severity> severities) {
-    List<Severity> all = severities.toList();
+  public static Tally of(List<HealthProblem> problems, long unreadable) {
+    List<Severity> all =
+        problems.stream().filter(HealthProblem::counts).map(HealthProblem::severity).toList();
     return new Tally(
-        Collections.frequency(all, Severity.ERROR), Collections.frequency(all, Severity.WARNING));
+        Collections.frequency(all, Severity.ERROR) + unreadable,
+        Collections.frequency(all, Severity.WARNING),
+        unreadable);
+  }
+
+  /** Returns the severity of the worst problem in what could be read, or else {@code INFO}. */
+  public Severity worstKnown() {
+    return errors > unreadable ? Severity.ERROR : warnings > 0 ? Severity.WARNING : Severity.INFO;
   }
 
   public long problems() {

@@ -1,19 +1,16 @@
 package io.agentsync.model.report;
 
 import io.agentsync.model.ErrorDetail;
-import io.agentsync.model.Finding;
 import io.agentsync.model.Participant;
 import io.agentsync.model.Problem;
 import io.agentsync.model.Severity;
-import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
- * The diagnosis of a barrier or a gather.
+ * The diagnosis of a barrier or a gather. Its {@link WaitReport} has the verdict.
  *
  * @param explanations the causes, the worst first
  * @param remarks all findings
@@ -49,32 +46,9 @@ public record WaitDiagnosis(
     return point.status();
   }
 
-  /** Returns the public view, in which an obstacle to writing is the first finding. */
-  public SyncDiagnosis toSyncDiagnosis(Optional<String> unwritable) {
-    Stream<Finding> findings =
-        Stream.concat(
-            unwritable.stream().map(it -> new UnwritableStore(it).toFinding()),
-            remarks.stream().map(HealthProblem::toFinding));
-    return new SyncDiagnosis(
-        status(), participants, Explanation.toCauses(explanations), findings.toList(), problems);
-  }
-
-  /** Counts the causes, and the findings that none of them explains. */
-  public Tally tally() {
-    return Tally.of(
-        Stream.concat(
-            explanations.stream().map(Explanation::severity),
-            unexplained.stream().map(HealthProblem::severity)));
-  }
-
   /** Returns whether a finding needs attention that none of the causes covers. */
   public boolean hasFurtherWarning() {
     return unexplained.stream().anyMatch(it -> it.severity() != Severity.INFO);
-  }
-
-  public boolean healthy() {
-    return explanations.stream().noneMatch(Explanation::urgent)
-        && remarks.stream().noneMatch(HealthProblem::counts);
   }
 
   /** Returns this diagnosis with a fuller description of its wait. */

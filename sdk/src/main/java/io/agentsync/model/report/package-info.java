@@ -14,7 +14,8 @@
  *       {@code PastAgents}, {@code Whereabouts}.
  *   <li><b>Jobs:</b> {@code JobList}, {@code JobSummary}, {@code JobStory}, {@code JobOutcome},
  *       {@code Cancellation}.
- *   <li><b>Diagnoses:</b> {@code WaitDiagnosis}, {@code Explanation}, {@code CheckIns}.
+ *   <li><b>Diagnoses:</b> {@code WaitDiagnosis}, {@code WaitReport}, {@code WaitProblems}, {@code
+ *       Explanation}, {@code CheckIns}.
  *   <li><b>Advice:</b> {@code Advice}, {@code Action}, {@code Audience}, {@code PlainAdvice}.
  *   <li><b>The report and its problems:</b> {@code StoreReport}, {@code HealthProblem}, {@code
  *       Grouping}, {@code Marking}, {@code Tally}, {@code SameReason}, {@code Troubles}, {@code

@@ -34,6 +34,8 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.Sleeps;
+import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.WaitReport;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.Scope;
@@ -445,9 +447,10 @@ class DiagnosisTest {
     LastSeenIndex seen =
         new LastSeenIndex(died.stream().map(it -> Map.of(it, here)).toList(), id -> List.of());
     List<Explanation> causes = new RootCauses(List.of(facts), seen, Instant.MAX).all();
-    return Diagnosis.of(
-            facts, WaitStatus.barrier(status), causes, List.of(), List.of(), Audience.ANYONE)
-        .toSyncDiagnosis(Optional.empty());
+    WaitDiagnosis found =
+        Diagnosis.of(
+            facts, WaitStatus.barrier(status), causes, List.of(), List.of(), Audience.ANYONE);
+    return WaitReport.of(found, Optional.empty()).toSyncDiagnosis();
   }
 
   private List<String> codes() {

@@ -250,18 +250,15 @@ final class AgentTools {
   private String diagnose(ToolArguments arguments) {
     WaitDiagnosis diagnosis =
         CheckIns.optional(admin.reports().diagnose(arguments.syncPoint(), arguments.generation()));
-    Optional<String> obstacle = admin.reports().writeObstacle();
     return text(
         "",
         diagnosis.problems(),
         new DiagnosisReport(
             synchronizer.location(),
             now(),
-            diagnosis,
+            admin.reports().judge(diagnosis),
             progress().ofDiagnoses(List.of(diagnosis)),
             false,
-            obstacle,
-            admin.reports().verdictOn(diagnosis, obstacle),
             List.of()));
   }
 

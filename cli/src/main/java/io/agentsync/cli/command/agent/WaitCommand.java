@@ -25,6 +25,7 @@ import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.report.Cancellation;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.WaitReport;
 import io.agentsync.model.text.Text;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -171,7 +172,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
     Optional<WaitDiagnosis> found = reads.of(() -> call.admin().reports().diagnose(id.syncId()));
     SyncDiagnosis diagnosis =
         found
-            .map(it -> it.toSyncDiagnosis(Optional.empty()))
+            .map(it -> WaitReport.of(it, Optional.empty()).toSyncDiagnosis())
             .orElseGet(() -> new SyncDiagnosis(first, List.of(), List.of(), List.of(), List.of()));
     SyncStatus newest = diagnosis.status();
     // Without a number, only a generation that has died out leaves a wait without an outcome.

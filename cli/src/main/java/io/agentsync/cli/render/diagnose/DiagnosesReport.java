@@ -23,6 +23,7 @@ import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.StoreReport;
 import io.agentsync.model.report.Troubles;
 import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.WaitReport;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
@@ -194,7 +195,7 @@ public record DiagnosesReport(
     return diagnoses.stream()
         .map(it ->
             new DiagnosisReport(
-                store, now, it, progress, verbose, report.unwritable(), it.tally(), List.of()))
+                store, now, WaitReport.of(it, report.unwritable()), progress, verbose, List.of()))
         .toList();
   }
 }

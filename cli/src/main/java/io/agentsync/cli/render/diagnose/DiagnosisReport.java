@@ -15,45 +15,43 @@ import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.report.QuietTeam;
 import io.agentsync.model.report.Tally;
 import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.WaitReport;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The diagnosis of one sync point. The last line is the verdict.
  *
  * @param verbose whether to show whole stacks, and every worker of a gather
- * @param unwritable why agents cannot write to the store
- * @param tally the verdict for the last line
  * @param quiet the quiet teams, if the report has looked for them
  */
 public record DiagnosisReport(
     String store,
     Instant now,
-    WaitDiagnosis diagnosis,
+    WaitReport report,
     ProgressMark progress,
     boolean verbose,
-    Optional<String> unwritable,
-    Tally tally,
     List<QuietTeam> quiet)
     implements Report {
 
   public DiagnosisReport {
-    progress = progress.in(diagnosis.point().scope());
+    progress = progress.in(report.diagnosis().point().scope());
   }
 
   @Override
   public List<String> table(TextStyle style) {
+    WaitDiagnosis diagnosis = report.diagnosis();
     List<String> lines = style.pageOf(store);
-    lines.addAll(StandstillLines.ofStore(unwritable, style));
+    lines.addAll(StandstillLines.ofStore(report.unwritable(), style));
     lines.addAll(
         new TeamLines(List.of(diagnosis.point()), List.of(), quiet, diagnosis.explanations(), now)
             .paragraph(style));
     lines.addAll(DiagnosisText.lines(this, style));
     lines.add("");
-    LastLine verdict = LastLine.of(tally, diagnosis.explanations(), List.of(diagnosis.point()));
+    LastLine verdict =
+        LastLine.of(report.tally(), diagnosis.explanations(), List.of(diagnosis.point()));
     Text remark =
         StillRunningRemark.of(diagnosis.explanations(), List.of(diagnosis), progress)
             .orElse(Text.EMPTY);
@@ -65,10 +63,10 @@ public record DiagnosisReport(
   @Override
   public List<String> plain() {
     List<String> lines = new ArrayList<>();
+    WaitDiagnosis diagnosis = report.diagnosis();
     String id = diagnosis.status().syncId();
     lines.add("point\t" + ModelFields.plain(diagnosis.point()));
-    List<Finding> findings = diagnosis.toSyncDiagnosis(unwritable).findings();
-    for (Finding finding : findings) {
+    for (Finding finding : report.toSyncDiagnosis().findings()) {
       lines.add(
           PlainLine.of(
               "finding",
@@ -79,7 +77,7 @@ public record DiagnosisReport(
               finding.evidence(),
               finding.remedy()));
     }
-    Tally verdict = Tally.of(findings.stream().map(Finding::severity));
+    Tally verdict = report.tally();
     lines.add(PlainLine.of("verdict", id, verdict.word(), verdict.errors(), verdict.warnings()));
     return lines;
   }
@@ -90,10 +88,11 @@ public record DiagnosisReport(
   }
 
   JsonFields content() {
-    SyncDiagnosis summary = diagnosis.toSyncDiagnosis(unwritable);
+    WaitDiagnosis diagnosis = report.diagnosis();
+    SyncDiagnosis summary = report.toSyncDiagnosis();
     return new JsonFields()
         .put("syncPoint", ModelFields.json(diagnosis.point()))
-        .put("healthy", summary.healthy())
+        .put("healthy", report.tally().healthy())
         .put("findings", summary.findings().stream().map(DiagnosisReport::finding).toList())
         .put("issues", summary.issues())
         .put("recommendations", summary.recommendations())

@@ -72,7 +72,7 @@ public final class DiagnosisText {
 
   private DiagnosisText(DiagnosisReport report, TextStyle style) {
     this.store = report.store();
-    this.diagnosis = report.diagnosis();
+    this.diagnosis = report.report().diagnosis();
     this.wait = diagnosis.point();
     this.point = diagnosis.status();
     this.gather = diagnosis.point().gather();

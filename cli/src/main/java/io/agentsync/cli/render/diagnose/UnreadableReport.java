@@ -66,6 +66,6 @@ public record UnreadableReport(String store, String syncId, List<Problem> proble
 
   /** Counts each damaged record as an error: any of them may have defined the sync point. */
   private Tally verdict() {
-    return new Tally(problems.size(), 0);
+    return Tally.of(List.of(), problems.size());
   }
 }

@@ -1,11 +1,11 @@
 package io.agentsync.cli.render.stats;
 
 import io.agentsync.model.Problem;
-import io.agentsync.model.Severity;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.StoreReport;
+import io.agentsync.model.report.Tally;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.HashSet;
@@ -31,25 +31,23 @@ public record NagiosLine(int code, String text) {
    */
   public static NagiosLine of(
       StoreReport report, BiFunction<HealthProblem, Text, Text> wording, Instant now) {
-    List<HealthProblem> unhealthy = report.counting();
+    Tally tally = report.tally();
+    int code =
+        switch (tally.worstKnown()) {
+          case INFO -> 0;
+          case WARNING -> 1;
+          case ERROR -> 2;
+        };
     // An agent that cannot be read must not hide a known problem.
     List<Problem> unread =
-        report.unreadable().isEmpty() && unhealthy.isEmpty()
-            ? report.hidden()
-            : report.unreadable();
+        report.unreadable().isEmpty() && code == 0 ? report.hidden() : report.unreadable();
     if (!unread.isEmpty()) {
-      return unknown(unread.get(0).path() + " cannot be read");
+      return unknown(unread.getFirst().path() + " cannot be read");
     }
-    long count = report.tally().problems();
-
-    boolean critical = unhealthy.stream().anyMatch(each -> each.severity() == Severity.ERROR);
-    int code = unhealthy.isEmpty() ? 0 : critical ? 2 : 1;
+    long count = tally.problems();
     String worst =
-        ProblemLines.causesFirst(unhealthy, it -> it).stream()
-            .filter(each -> !critical || each.severity() == Severity.ERROR)
-            .findFirst()
-            .map(each ->
-                wording.apply(each, HealthRow.ofLine(List.of(each), now).sentence()).toString())
+        ProblemLines.worst(report.counting())
+            .map(it -> wording.apply(it, HealthRow.ofLine(List.of(it), now).sentence()).toString())
             .orElse("no problems found");
     String more = count > 1 ? " (and %d more)".formatted(count - 1) : "";
     return line(

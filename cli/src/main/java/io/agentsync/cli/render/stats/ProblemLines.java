@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -51,6 +52,12 @@ public final class ProblemLines {
         .sorted(Comparator.comparingInt(it -> places[it]))
         .map(items::get)
         .toList();
+  }
+
+  /** Returns the problem that a screen names if it has room for only one. */
+  public static Optional<HealthProblem> worst(List<HealthProblem> problems) {
+    return causesFirst(problems, it -> it).stream()
+        .min(Comparator.comparing(HealthProblem::severity).reversed());
   }
 
   /** A wait that was given up is no problem itself, so only its culprits can be listed. */

@@ -72,7 +72,8 @@ public final class AgentProblems {
    * Adds the errors of a problem's agents, so that it shows them, and is recognized by them whether
    * or not anyone is waiting.
    */
-  static HealthProblem withErrors(HealthProblem problem, Map<ScopedName, AgentTrouble> troubled) {
+  public static HealthProblem withErrors(
+      HealthProblem problem, Map<ScopedName, AgentTrouble> troubled) {
     Map<String, Text.Quote> errors = new TreeMap<>(problem.errors());
     // The headline of a death quotes the error only if a command has printed it and then exited.
     boolean died = problem.cause().filter(it -> it.kind() == CauseKind.DIED).isPresent();

@@ -27,6 +27,7 @@ import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.StoreReport;
+import io.agentsync.model.report.WaitProblems;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;

@@ -3,8 +3,8 @@
  *
  * <ul>
  *   <li>{@code StoreSurveyor} goes through all waits, and {@code TroubledAgents} adds the agents
- *       that have failed, with the judge's verdict on each. {@code WaitProblems} and {@code
- *       AgentProblems} turn both into problems.
+ *       that have failed, with the judge's verdict on each. {@code AgentProblems} turns those into
+ *       problems.
  *   <li>{@code StandstillFinder} finds the agents and teams that make no progress while nobody is
  *       waiting, {@code DownMembers} the members that such a team lacks, and {@code RequiredAgents}
  *       the agents that should be running.

@@ -1,23 +1,10 @@
-package io.agentsync.internal.inspect.health;
+package io.agentsync.model.report;
 
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Severity;
 import io.agentsync.model.WorkerFailure;
-import io.agentsync.model.report.AgentTrouble;
-import io.agentsync.model.report.Culprit;
 import io.agentsync.model.report.Culprit.Condition;
-import io.agentsync.model.report.Explanation;
-import io.agentsync.model.report.Grouping;
-import io.agentsync.model.report.HealthProblem;
-import io.agentsync.model.report.PhaseStatus;
-import io.agentsync.model.report.ProblemBuilder;
-import io.agentsync.model.report.SameReason;
-import io.agentsync.model.report.ScopedName;
-import io.agentsync.model.report.StoreReport;
-import io.agentsync.model.report.Team;
-import io.agentsync.model.report.WaitDiagnosis;
-import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.ErrorSummary;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
@@ -38,7 +25,7 @@ public final class WaitProblems {
   private WaitProblems() {}
 
   /** Returns one problem for each cause, harmless or not, and for each further warning. */
-  public static List<HealthProblem> in(StoreReport report, Map<ScopedName, AgentTrouble> troubled) {
+  public static List<HealthProblem> in(StoreReport report) {
     Map<ScopedName, WaitStatus> waits = new HashMap<>();
     report.points().forEach(it -> waits.put(it.name(), it));
     Stream<HealthProblem> ofCauses =
@@ -51,9 +38,7 @@ public final class WaitProblems {
             .filter(WaitDiagnosis::hasFurtherWarning)
             .flatMap(it -> Grouping.events(it).unexplained().stream())
             .filter(HealthProblem::counts);
-    return Stream.concat(ofCauses, ofFindings)
-        .map(it -> AgentProblems.withErrors(identified(it, waits), troubled))
-        .toList();
+    return Stream.concat(ofCauses, ofFindings).map(it -> identified(it, waits)).toList();
   }
 
   /** Describes a failure whose wait has been repeated or cleaned up since. */
