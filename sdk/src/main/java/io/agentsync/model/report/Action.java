@@ -19,6 +19,9 @@ public sealed interface Action {
   /** Something that only the text of the advice describes. */
   record Manual() implements Action {}
 
+  /** Only waiting for agents that are making progress. */
+  record Wait() implements Action {}
+
   /** Making sure that an agent uses the same store as the reader. */
   record CheckStore() implements Action {}
 

@@ -10,10 +10,13 @@ import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.render.ShortScopes;
 import io.agentsync.cli.render.StackLines;
+import io.agentsync.cli.render.SyncPointMark;
 import io.agentsync.cli.render.TeamLines;
+import io.agentsync.cli.render.list.RoutineWaits;
 import io.agentsync.cli.text.AdviceLines;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TextWidth;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.report.AgentTrouble;
@@ -25,13 +28,18 @@ import io.agentsync.model.report.Troubles;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitReport;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.NameOrder;
+import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -52,6 +60,9 @@ public record DiagnosesReport(
     ProgressMark progress,
     boolean verbose)
     implements Report {
+
+  private static final int USUAL_WIDTH = 80;
+  private static final int LEAST_FOR_NAMES = 12;
 
   @Override
   public List<String> table(TextStyle ofTerminal) {
@@ -74,7 +85,14 @@ public record DiagnosesReport(
                 causes,
                 now)
             .paragraph(style));
-    CauseSections sections = new CauseSections(causes, points, now, style);
+    RoutineWaits routine = new RoutineWaits(points, causes);
+    Map<Boolean, List<Explanation>> summedUp =
+        causes.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    it -> most == 1 && !verbose && routine.needsOnlyWaiting(it)));
+    CauseSections sections =
+        new CauseSections(summedUp.getOrDefault(false, List.of()), points, now, style);
     ShortScopes scopes = ShortScopes.of(points, style);
     boolean manyRuns = new BusyStore(points).hasManyRuns();
     List<Explanation> sorted = sections.sorted();
@@ -94,6 +112,7 @@ public record DiagnosesReport(
       lines.addAll(AdviceLines.of("", Text.of("To see every cause in full: ", all), style));
       lines.add("");
     }
+    lines.addAll(routineLine(summedUp.getOrDefault(true, List.of()), style));
     lines.addAll(agents().table(Math.max(most, BusyStore.EXAMPLES), now, style));
     UnhealthyAgentLines unhealthy = new UnhealthyAgentLines(store, unhealthyAgents);
     lines.addAll(unhealthy.table(Math.max(most, BusyStore.EXAMPLES), now, style));
@@ -152,6 +171,28 @@ public record DiagnosesReport(
         && report.cleanedUp().isEmpty()
         && report.counting().isEmpty()
         && standstills().isEmpty();
+  }
+
+  /** Returns one line for the routine waits, followed by an empty line. */
+  private static List<String> routineLine(List<Explanation> causes, TextStyle style) {
+    if (causes.isEmpty()) {
+      return List.of();
+    }
+    long waits = causes.stream().map(Explanation::place).distinct().count();
+    Set<String> agents = new TreeSet<>(NameOrder.BY_VALUE);
+    causes.forEach(it -> it.agents().forEach(id -> agents.add(style.names().name(it.scope(), id))));
+    String start =
+        "%s %s for "
+            .formatted(SyncPointMark.SYNCING.symbol(style), Phrases.count(waits, "routine wait"));
+    String end = " (--all shows more)";
+    int room =
+        Math.max(
+            LEAST_FOR_NAMES, style.width().orElse(USUAL_WIDTH) - start.length() - end.length());
+    List<String> lines =
+        new ArrayList<>(
+            style.wrap(style.plain(start + TextWidth.fitting(List.copyOf(agents), room) + end)));
+    lines.add("");
+    return lines;
   }
 
   private StandstillLines standstills() {

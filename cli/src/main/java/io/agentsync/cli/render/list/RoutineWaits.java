@@ -1,6 +1,7 @@
 package io.agentsync.cli.render.list;
 
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus;
@@ -19,10 +20,14 @@ public final class RoutineWaits {
 
   private final List<Explanation> causes;
   private final Set<ScopedName> routine = new HashSet<>();
+  private final Set<ScopedName> ofPools = new HashSet<>();
 
   public RoutineWaits(List<WaitStatus> points, List<Explanation> causes) {
     this.causes = causes;
     points.stream().filter(RoutineWaits::isNextRound).forEach(it -> routine.add(it.name()));
+    points.stream()
+        .filter(it -> it.team().filter(team -> !team.guests().isEmpty()).isPresent())
+        .forEach(it -> ofPools.add(it.name()));
     for (Explanation found : causes) {
       if (found.urgent()) {
         found.syncIds().forEach(id -> routine.remove(new ScopedName(id, found.scope())));
@@ -47,6 +52,16 @@ public final class RoutineWaits {
   /** Returns the causes that concern more than these waits. */
   public List<Explanation> otherCauses() {
     return causes.stream().filter(it -> !explainsOnlyRoutine(it)).toList();
+  }
+
+  /**
+   * Returns whether all that a cause asks for is to wait, and that is no news. A pool is always
+   * waiting for its slowest members, however long their work takes.
+   */
+  public boolean needsOnlyWaiting(Explanation found) {
+    return !found.urgent()
+        && found.actions().equals(List.of(new Action.Wait()))
+        && (explainsOnlyRoutine(found) || ofPools.contains(found.place()));
   }
 
   private boolean explainsOnlyRoutine(Explanation found) {

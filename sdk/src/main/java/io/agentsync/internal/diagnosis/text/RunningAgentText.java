@@ -13,6 +13,7 @@ import io.agentsync.internal.diagnosis.reason.RunningAgent.Stuck;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Suspended;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.TimeoutTooShort;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Unexamined;
+import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Text;
@@ -46,7 +47,7 @@ record RunningAgentText(CauseText text) {
               notYet(),
               text.givenUp()
                   ? moreTime(ONLY_A_COMMAND)
-                  : Advice.manual(Text.of("Wait for ", text.agents())));
+                  : new Advice(Text.of("Wait for ", text.agents()), new Action.Wait()));
       case NEAR -> late(reason, "may miss the deadline", ONLY_A_COMMAND);
       case PASSED ->
           late(reason, "did not " + text.kind().arrive() + " in time", moreTime(ONLY_A_COMMAND));
