@@ -162,6 +162,13 @@ public final class Reports {
     return judge(check, surveyor().surveyWithAgents(index()));
   }
 
+  /** Returns the {@link #report()} on one of the jobs that these reports cover. */
+  public StoreReport reportOn(Scope job) {
+    return judge(
+        HealthCheck.ofDiagnosis(time.now().wall()),
+        surveyor().surveyWithAgents(indexes.apply(job)));
+  }
+
   /** Also returns what the agents are doing, as the same pass has found it. */
   public StoreSnapshot snapshot(HealthCheck check) {
     StoreSnapshot found = surveyor().snapshot(index());

@@ -50,6 +50,7 @@ import picocli.CommandLine.ParseResult;
     description = "Explain why agents are waiting, and what to do about it.",
     footer =
         """
+        Without an ID, --all or -v, one line sums up the routine waits, whose agents are making progress.
         With -v, shows every sampled frame of a blocked Java agent's stack, and every worker of
         a large gather.
 
@@ -201,6 +202,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
     Set<Problem> problems = new LinkedHashSet<>();
     inOrder.forEach(diagnosis -> problems.addAll(diagnosis.problems()));
     problems.addAll(found.unreadable());
+    problems.addAll(found.hidden());
     call.messages().printProblems(problems);
     if (!found.unreadable().stream().allMatch(Problem::unused)) {
       return ExitCode.STORE;

@@ -35,6 +35,7 @@ import picocli.CommandLine.Option;
     footer =
         """
         The output starts with each team's phase and round, and the reasons why agents are waiting.
+        It also names the agents that keep crashing, unless you use --state.
         By default, sync points that have problems are listed first, and one line stands for the
         completed stages of jobs, unless you select a job or a state, or add -v.
 
@@ -113,7 +114,10 @@ final class ListCommand extends Subcommand<ExitCode> {
               report.cleanedUp().stream()
                   .filter(it -> agent.isEmpty() || it.includes(agent.get()))
                   .toList(),
-              report.quietTeams());
+              report.quietTeams(),
+              report.besidesCauses().stream()
+                  .filter(it -> it.isRecurring() && agent.orElse(it.id()).equals(it.id()))
+                  .toList());
       call.answers().print(list);
       if (shown.size() < matching.size()) {
         call.messages()

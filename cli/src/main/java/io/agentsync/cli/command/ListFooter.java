@@ -100,7 +100,9 @@ record ListFooter(
   }
 
   private void hintAtCrashes() {
-    if (dead.isEmpty() && Team.among(list.points()).stream().anyMatch(Team::hasCrashed)) {
+    if (dead.isEmpty()
+        && (!list.recurring().isEmpty()
+            || Team.among(list.points()).stream().anyMatch(Team::hasCrashed))) {
       call.messages().printNext(call.scope(), "diagnose");
     }
   }

@@ -64,7 +64,9 @@ final class OverviewCommand extends Subcommand<ExitCode> {
               points,
               !call.scope().isJob() && !call.verbose(),
               report.cleanedUp(),
-              report.quietTeams());
+              report.quietTeams(),
+              // The statistics below the list show these.
+              List.of());
       ProgressMark progress = new ProgressReader(reports, call.now()).ofCauses(causes);
       StatsReport stats =
           StatsCommand.report(

@@ -17,6 +17,7 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.AgentPlaces;
+import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.PastAgents;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
@@ -25,7 +26,9 @@ import io.agentsync.model.report.StoreReport;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -40,7 +43,8 @@ import picocli.CommandLine.Option;
     footer =
         """
         Problems come first. Agents that have ended in a job or run without an open wait come last.
-        An agent that is alive gets a check mark only if it has not failed, stalled, been suspended or asked for input.
+        An agent that is alive gets a check mark only if it has not failed, stalled, been suspended or asked for input,
+        and does not keep crashing.
         The agents that the library starts for a job are shown as its program and its running workers.
         With -v, each has a row under its stored name, roles and capabilities are shown at any width,
         and so is metadata, with secrets masked and long values cut. Masking can miss a secret.
@@ -124,6 +128,7 @@ final class RegistryCommand extends Subcommand<ExitCode> {
                   staleAfter,
                   survey.problems(),
                   past,
+                  found == null ? inRunningJobs(reports, survey, selection) : found.recurring(),
                   ScopeLabels.of(waits, own, call.answers().style()),
                   brief ? selection.names() : ShownNames.STORED,
                   brief ? selection.queued() : 0,
@@ -157,6 +162,21 @@ final class RegistryCommand extends Subcommand<ExitCode> {
       advice.onPrograms(selection);
       return call.messages().printProblems(survey.problems());
     }
+  }
+
+  /**
+   * Reads only the jobs in which a user's agent has been restarted, as any that keeps failing has.
+   */
+  private Map<ScopedName, HealthProblem> inRunningJobs(
+      Reports reports, Roster all, ShownAgents shown) {
+    Map<ScopedName, HealthProblem> recurring = new HashMap<>();
+    shown.rows().stream()
+        .filter(
+            it -> call.forPeople() && all.restarted().contains(it.name()) && !shown.isOfLibrary(it))
+        .map(AgentEntry::scope)
+        .distinct()
+        .forEach(job -> recurring.putAll(reports.reportOn(job).recurring()));
+    return recurring;
   }
 
   private boolean wanted(AgentEntry entry) {

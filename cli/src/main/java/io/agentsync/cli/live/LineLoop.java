@@ -7,11 +7,8 @@ import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.render.Report;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
-import io.agentsync.model.report.ScopedName;
-import io.agentsync.model.report.Tally;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -44,19 +41,14 @@ public record LineLoop(
         }
         Optional<PollResult> result = polling.next(left);
         if (result.isPresent()) {
-          String before = state.health().orElse(Tally.HEALTHY).summary();
-          Set<ScopedName> down = state.downMembers();
+          MonitorState before = state;
           state = state.take(result.get());
-          if (forPeople && (polls == 0 || !down.containsAll(state.downMembers()))) {
+          if (forPeople && (polls == 0 || !before.downMembers().containsAll(state.downMembers()))) {
             MonitorNotice.teams(state, result.get().at()).forEach(out);
           }
           (forPeople ? state.shownChanges() : state.changes()).forEach(out);
           if (forPeople) {
-            state
-                .health()
-                .map(Tally::summary)
-                .filter(it -> !it.equals(before))
-                .ifPresent(it -> out.accept(MonitorNotice.verdict(result.get().at(), it)));
+            MonitorNotice.verdict(before, state, result.get().at()).ifPresent(out);
           }
           if (verbose) {
             out.accept(MonitorNotice.polled(state, result.get().at()));

@@ -13,6 +13,7 @@ import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.PastAgents;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.text.NameOrder;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Gatherers;
@@ -33,6 +35,7 @@ record AgentsView(
     long queued,
     Set<ScopedName> past,
     Set<ScopedName> blamed,
+    Map<ScopedName, HealthProblem> recurring,
     ScopeLabels labels,
     ProgressMark progress,
     Instant now,
@@ -47,7 +50,9 @@ record AgentsView(
 
   static AgentsView of(
       MonitorState state, ScopeLabels labels, Instant now, ScreenSize size, TextStyle style) {
-    Set<ScopedName> blamed = new HashSet<>();
+    Map<ScopedName, HealthProblem> recurring =
+        state.seen().map(it -> it.report().recurring()).orElse(Map.of());
+    Set<ScopedName> blamed = new HashSet<>(recurring.keySet());
     for (Explanation found : state.causes()) {
       if (found.urgent() && !found.over()) {
         found.agents().forEach(id -> blamed.add(ScopedName.ofAgent(id, found.scope())));
@@ -59,6 +64,7 @@ record AgentsView(
         shown.queued(),
         PastAgents.among(state.agents(), state.points()),
         blamed,
+        recurring,
         labels,
         state.progress(),
         now,
@@ -120,6 +126,7 @@ record AgentsView(
         && agent.info().liveness() != Liveness.SUSPECT
         && agent.info().status() != AgentStatus.ERROR
         && agent.info().needs().isEmpty()
+        && !recurring.containsKey(agent.name())
         && !progress.isSuspended(agent);
   }
 
@@ -181,6 +188,10 @@ record AgentsView(
     }
     if (agent.info().needs().isPresent()) {
       return "needs input: " + agent.info().needs().get();
+    }
+    HealthProblem again = recurring.get(agent.name());
+    if (again != null && again.cause().isEmpty()) {
+      return again.message().toString();
     }
     Optional<String> syncId = progress.around(agent).waitingAt(agent.info());
     if (syncId.isPresent()) {

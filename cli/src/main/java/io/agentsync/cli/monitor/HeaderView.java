@@ -11,6 +11,8 @@ import io.agentsync.cli.render.WaitingFor;
 import io.agentsync.cli.render.list.RoutineWaits;
 import io.agentsync.cli.render.list.StateCounts;
 import io.agentsync.cli.render.list.SyncPointOrder;
+import io.agentsync.cli.render.stats.HealthRow;
+import io.agentsync.cli.render.stats.ProblemLines;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.cli.text.TextWrapper;
@@ -22,7 +24,6 @@ import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.Tally;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
-import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -141,6 +142,13 @@ record HeaderView(
     return size.rows() < 10 ? 0 : size.rows() < 20 ? 1 : 3;
   }
 
+  private List<List<Explanation>> shownCauses() {
+    BusyStore store = new BusyStore(state.points());
+    List<Explanation> causes = new ArrayList<>(store.currentFirst(news()));
+    causes.sort(Comparator.comparing(store::isPast));
+    return CauseSections.withSameFailures(causes).stream().limit(causesShown()).toList();
+  }
+
   /** Returns the line below the header: empty, unless some causes did not fit. */
   private String furtherCauses() {
     List<List<Explanation>> groups = CauseSections.withSameFailures(news());
@@ -165,11 +173,7 @@ record HeaderView(
         controls.page() == ViewControls.Page.LIST && size.rows() >= MIN_ROWS_FOR_EVIDENCE;
     int spare = shown ? size.rows() / ROWS_PER_EVIDENCE_LINE : 0;
     boolean crowded = state.points().size() > size.rows() / 3;
-    BusyStore store = new BusyStore(state.points());
-    List<Explanation> causes = new ArrayList<>(store.currentFirst(news()));
-    causes.sort(Comparator.comparing(store::isPast));
-    for (List<Explanation> same :
-        CauseSections.withSameFailures(causes).stream().limit(causesShown()).toList()) {
+    for (List<Explanation> same : shownCauses()) {
       Explanation found = same.get(0);
       String headline =
           same.size() == 1
@@ -250,18 +254,10 @@ record HeaderView(
       lines.add(problemLine("cannot read the store: " + problem.reason() + old));
       return lines;
     }
-    // The rows below show the other problems of agents and waits.
-    state.seen().stream()
-        .flatMap(it -> it.report().besidesCauses().stream())
-        .filter(HealthProblem::blocksWithoutWait)
-        .limit(PROBLEMS_SHOWN)
-        .map(it ->
-            it.kind() == HealthProblem.Kind.STORE
-                ? it.message()
-                : Text.of(it.name(), ": ", it.message()))
-        .forEach(it -> lines.add(problemLine(style.named(it))));
-    List<Problem> problems = state.problems();
     int most = size.rows() < 10 ? 1 : PROBLEMS_SHOWN;
+    namedProblems(most)
+        .forEach(it -> lines.add(problemLine(style.named(HealthRow.brief(it, now)))));
+    List<Problem> problems = state.unreadable();
     for (int i = 0; i < Math.min(most, problems.size()); i++) {
       Problem problem = problems.get(i);
       String which = problems.size() > most ? " (%d of %d)".formatted(i + 1, problems.size()) : "";
@@ -269,6 +265,24 @@ record HeaderView(
           problemLine("unreadable" + which + ": " + problem.path() + ": " + problem.reason()));
     }
     return lines;
+  }
+
+  /**
+   * Returns the problems that the rows below do not explain, and the worst unless a cause shows it.
+   */
+  private List<HealthProblem> namedProblems(int most) {
+    List<HealthProblem> all = state.counting();
+    List<HealthProblem> named =
+        new ArrayList<>(
+            all.stream()
+                .filter(it -> it.cause().isEmpty() && (it.blocksWithoutWait() || it.isRecurring()))
+                .limit(most)
+                .toList());
+    List<Explanation> causes = shownCauses().stream().map(List::getFirst).toList();
+    ProblemLines.worstUnless(
+            all, it -> named.contains(it) || it.cause().filter(causes::contains).isPresent())
+        .ifPresent(named::addFirst);
+    return named.stream().limit(most).toList();
   }
 
   private String problemLine(String words) {

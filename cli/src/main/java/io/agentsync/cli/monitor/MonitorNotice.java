@@ -2,15 +2,22 @@ package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.render.list.StateCounts;
+import io.agentsync.cli.render.stats.HealthRow;
+import io.agentsync.cli.render.stats.ProblemLines;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.PlainLine;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.SyncState;
+import io.agentsync.model.report.HealthProblem;
+import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.report.Tally;
+import io.agentsync.model.text.FreeText;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 
 /**
  * A line that reports no change, but that the monitor has started or has read the store.
@@ -35,9 +42,27 @@ public record MonitorNotice(Instant at, String event, String message, JsonFields
         .toList();
   }
 
-  /** Returns the line that tells people that the verdict has changed. */
-  public static MonitorNotice verdict(Instant at, String summary) {
-    return new MonitorNotice(at, "health", summary, new JsonFields());
+  /**
+   * Returns the line that tells people the verdict and its worst problem, if either has changed.
+   */
+  public static Optional<MonitorNotice> verdict(
+      MonitorState before, MonitorState after, Instant at) {
+    Tally tally = after.health().orElse(null);
+    Optional<HealthProblem> worst = ProblemLines.worst(after.counting());
+    Function<HealthProblem, Object> identity = it -> List.of(it.type(), it.scopedName());
+    if (tally == null
+        || (tally.equals(before.health().orElse(Tally.HEALTHY))
+            && worst.map(identity).equals(ProblemLines.worst(before.counting()).map(identity)))) {
+      return Optional.empty();
+    }
+    String line = tally.summary();
+    if (worst.isPresent()) {
+      line +=
+          " (%s)".formatted(ShownNames.of(after.points()).show(HealthRow.brief(worst.get(), at)));
+    } else if (!tally.healthy()) {
+      line += " (%s cannot be read)".formatted(after.unreadable().getLast().path());
+    }
+    return Optional.of(new MonitorNotice(at, "health", FreeText.inOneLine(line), new JsonFields()));
   }
 
   /** Returns the line after each read: all changes so far have been printed. */

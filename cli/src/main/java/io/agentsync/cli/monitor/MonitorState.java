@@ -5,6 +5,7 @@ import io.agentsync.cli.render.TeamLines;
 import io.agentsync.model.Problem;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.QuietTeam;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Tally;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Everything that the monitor knows about a store.
@@ -137,6 +139,19 @@ public record MonitorState(
 
   List<Problem> problems() {
     return seen.map(snapshot -> snapshot.report().unreadableOrDamaged()).orElse(List.of());
+  }
+
+  /** Returns the same with the agents that cannot be read, which the verdict counts too. */
+  List<Problem> unreadable() {
+    return Stream.concat(
+            problems().stream(), seen.stream().flatMap(it -> it.report().hidden().stream()))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the problems that make the store unhealthy. */
+  public List<HealthProblem> counting() {
+    return seen.map(snapshot -> snapshot.report().counting()).orElse(List.of());
   }
 
   Optional<WaitDiagnosis> diagnosisOf(ScopedName point) {

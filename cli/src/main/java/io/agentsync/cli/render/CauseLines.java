@@ -12,6 +12,7 @@ import io.agentsync.model.CauseKind;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.JobSummary;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.text.NextStep;
@@ -27,6 +28,7 @@ import java.util.List;
 public final class CauseLines {
 
   private static final String INDENT = "  ";
+  private static final int MOST_AGENTS = 2;
 
   private CauseLines() {}
 
@@ -38,6 +40,23 @@ public final class CauseLines {
       lines.addAll(style.wrap(headline(found, scopes, now, style), INDENT.length()));
     }
     lines.addAll(others(causes.size() - most, style));
+    return lines;
+  }
+
+  /** Returns the messages of the first few problems of agents, and the number of the others. */
+  public static List<String> ofAgents(List<HealthProblem> problems, TextStyle style) {
+    List<String> lines = new ArrayList<>();
+    for (HealthProblem each : problems.stream().limit(MOST_AGENTS).toList()) {
+      // The message of a cause names its agents itself.
+      Text name = each.cause().isPresent() ? Text.EMPTY : Text.of(each.name(), ": ");
+      lines.addAll(
+          style.wrap(style.paint(Tone.BAD, Text.of("! ", name, each.message())), INDENT.length()));
+    }
+    if (problems.size() > MOST_AGENTS) {
+      lines.add(
+          style.plain(
+              INDENT + "and " + Phrases.count(problems.size() - MOST_AGENTS, "more agent")));
+    }
     return lines;
   }
 

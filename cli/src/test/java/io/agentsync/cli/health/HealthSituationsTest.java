@@ -3,6 +3,7 @@ package io.agentsync.cli.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.live.PolledMonitor;
+import io.agentsync.cli.monitor.ScreenSize;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.model.Durations;
 import io.agentsync.model.ManualTime;
@@ -79,7 +80,7 @@ class HealthSituationsTest {
             seen.addAll(outputs(site, monitor));
           } else if (step.contains(" says ")) {
             String[] parts = step.split(" says ", 2);
-            assertThat(output(parts[0], site)).contains(parts[1]);
+            assertThat(output(parts[0], site, monitor)).contains(parts[1]);
           } else if (step.startsWith("later ")) {
             pass(Durations.parse(step.substring("later ".length())).orElseThrow(), site, monitor);
           } else {
@@ -99,7 +100,14 @@ class HealthSituationsTest {
         .isEqualTo(lines.get(lines.size() - 1));
   }
 
-  private String output(String source, Site site) {
+  private String output(String source, Site site, PolledMonitor monitor) {
+    if (source.equals("screen")) {
+      var _ = monitor.poll();
+      return monitor.screen(new ScreenSize(80, 24));
+    }
+    if (source.startsWith("narrow ")) {
+      return site.terminal.run(source.substring("narrow ".length()).split(" ", -1)).out();
+    }
     if (source.equals("mail")) {
       return String.join("", mails);
     }
@@ -137,6 +145,11 @@ class HealthSituationsTest {
             .collect(Collectors.joining("/"));
     String lastLine = site.checker.run("diagnose").out().lines().reduce("-", (first, next) -> next);
     String headline = monitor.poll();
+    if (headline.startsWith("UNHEALTHY")) {
+      assertThat(monitor.screen(new ScreenSize(80, 5)))
+          .as("a problem on the smallest screen")
+          .contains("\n! ");
+    }
     return List.of(
         String.valueOf(stats(site, "--check").code()),
         stats(site, "-o nagios").out().split("[ :]", -1)[1],

@@ -66,6 +66,9 @@ final class Site implements AutoCloseable {
   /** The tool of a user who cannot write to the store. */
   final Tool checker;
 
+  /** The tool on a terminal with 80 columns. */
+  final Tool terminal;
+
   private final Path store;
   private final Map<String, SiteAgent> running = new TreeMap<>();
   private final Set<String> progressing = new HashSet<>();
@@ -84,6 +87,10 @@ final class Site implements AutoCloseable {
     this.operator = open(new AtomicBoolean());
     this.view = operator;
     this.tool = toolAt(operator.location(), directory);
+    this.terminal =
+        Tool.in(Map.of("AGENT_SYNC_STORE", operator.location(), "COLUMNS", "80", "NO_COLOR", "1"))
+            .by(time)
+            .onTerminal();
     this.checker = toolAt(SwitchedEngine.location(store, () -> true, () -> diskFull), directory);
   }
 

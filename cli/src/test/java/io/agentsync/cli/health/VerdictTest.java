@@ -141,6 +141,22 @@ class VerdictTest {
     assertThat(run(line).err()).contains("store cannot be written", "the disk is full");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "diagnose publish, no errors or warnings",
+    "diagnose publish --json, '\"healthy\":true'"
+  })
+  void aRestartNearTheDeadlineIsHealthyInEveryFormat(String line, String verdict) throws Exception {
+    play(
+        "all starts; work; all announces 2h; crawler,publisher arrives; unwatched 55m; scorer stops",
+        Duration.ofSeconds(5));
+
+    Ran ran = run(line);
+
+    assertThat(ran.out()).contains(verdict);
+    assertThat(ran.code()).isZero();
+  }
+
   @Test
   void theLibraryFindsAFullDisk() throws Exception {
     play("all starts; work; crawler arrives; disk full", Duration.ofMinutes(1));
@@ -200,6 +216,17 @@ class VerdictTest {
     Ran ran = run(line);
 
     assertThat(ran.out() + ran.err()).containsAnyOf("is deadlocked", "UNHEALTHY: 1 error");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"stats", "diagnose"})
+  void theWorstProblemIsShown_evenIfManyOthersComeFirstByName(String line) throws Exception {
+    play(
+        "all starts; work; work; a,b,c,d,e,f applies; work; work; a,b,c,d,e,f dies; work",
+        Duration.ZERO);
+    play("zed starts; zed dies; ".repeat(5) + "zed starts", Duration.ZERO);
+
+    assertThat(run(line).out()).containsPattern("zed.* keeps crashing");
   }
 
   @Test

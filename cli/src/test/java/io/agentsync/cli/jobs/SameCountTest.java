@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every format counts the same problems. {@code StoriesTest} checks the same for teams. */
@@ -79,6 +80,28 @@ class SameCountTest {
     try (JobScript script = killedInFanOut()) {
       assertThat(script.tool().run("diagnose", "--json").json().get("causes"))
           .hasSizeGreaterThan(1);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', UNHEALTHY: 3 warnings",
+    "-v, UNHEALTHY: 3 warnings",
+    "--output=plain, verdict\tfacts\tUNHEALTHY\t0\t3"
+  })
+  void theDiagnosisOfOneWaitCountsTheSameInEveryFormat(String option, String verdict)
+      throws Exception {
+    try (JobScript script = new JobScript(directory)) {
+      String steps =
+          "java boss; boss gathers facts a,b,c,d; block a for facts; a throws;"
+              + " block b for facts; b throws; exec c for facts; c throws; block d for facts";
+      for (String step : steps.split("; ", -1)) {
+        script.take(JOB, step);
+      }
+
+      assertThat(
+              script.tool().run(("diagnose facts --job night " + option).split(" ", 0)).lastLine())
+          .isEqualTo(verdict);
     }
   }
 

@@ -39,12 +39,14 @@ public final class PolledMonitor {
 
   /** Returns the screen after the last poll. */
   public String screen() {
-    TextStyle style = new TextStyle(false, true, OptionalInt.of(120));
+    return screen(new ScreenSize(120, 40));
+  }
+
+  public String screen(ScreenSize size) {
+    TextStyle style = new TextStyle(false, true, OptionalInt.of(size.columns()));
     Instant now = state.seen().orElseThrow().at();
     return String.join(
-        "\n",
-        new MonitorView(state, ViewControls.initial(), now, "", new ScreenSize(120, 40), style)
-            .lines());
+        "\n", new MonitorView(state, ViewControls.initial(), now, "", size, style).lines());
   }
 
   /** Returns the kind and the sync point of each change that the last poll has found. */

@@ -74,6 +74,7 @@ class AgentsViewTest {
             0,
             Set.of(),
             blamed,
+            Map.of(),
             ScopeLabels.WHOLE,
             progress,
             NOW,

@@ -114,6 +114,7 @@ class RegistryNotesTest {
         Optional.empty(),
         List.of(),
         Set.of(),
+        Map.of(),
         ScopeLabels.WHOLE,
         ShownNames.STORED,
         0,

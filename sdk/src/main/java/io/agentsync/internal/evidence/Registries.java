@@ -172,6 +172,7 @@ public final class Registries {
       List<Scope> registries, AgentReader.Omitted omitted, Predicate<Scope> canceled) {
     withAllOf(registries.stream().map(SyncSpaces::syncPoints).toList(), omitted);
     List<AgentEntry> agents = new ArrayList<>();
+    Set<ScopedName> restarted = new HashSet<>();
     List<Problem> problems = new ArrayList<>();
     for (Scope scope : registries) {
       RegistrySurvey survey = Objects.requireNonNull(surveys.get(scope));
@@ -188,10 +189,13 @@ public final class Registries {
                 registration(name).filter(Registration::isExecutedTogether).isPresent(),
                 application(name, agent),
                 registration(name).flatMap(Registration::guestPlace)));
+        if (registration(name).filter(it -> it.number() > 1).isPresent()) {
+          restarted.add(agents.getLast().name());
+        }
       }
       problems.addAll(survey.problems());
     }
-    return new Roster(agents, problems);
+    return new Roster(agents, restarted, problems);
   }
 
   /**

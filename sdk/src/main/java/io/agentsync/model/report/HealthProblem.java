@@ -261,6 +261,15 @@ public record HealthProblem(
     return kind() == Kind.STORE || isStuck();
   }
 
+  /** Returns whether an agent keeps crashing or being dropped, however well it is running now. */
+  public boolean isRecurring() {
+    return type == Type.CRASH_LOOP
+        || (type == Type.DROPPED_GUEST && severity == Severity.ERROR)
+        || cause
+            .filter(it -> it.urgent() && !it.over() && it.runningAgain().isPresent())
+            .isPresent();
+  }
+
   public boolean isQuiet() {
     return type == Type.QUIET_TEAM || type == Type.QUIET_PROGRAM;
   }

@@ -5,11 +5,16 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.RegistryStats;
 import io.agentsync.model.RegistrySurvey;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
-/** The registered agents of a job or a store, along with any read errors. */
-public record Roster(List<AgentEntry> agents, List<Problem> problems) {
-  public static final Roster EMPTY = new Roster(List.of(), List.of());
+/**
+ * The registered agents of a job or a store, along with any read errors.
+ *
+ * @param restarted those that had been registered before
+ */
+public record Roster(List<AgentEntry> agents, Set<ScopedName> restarted, List<Problem> problems) {
+  public static final Roster EMPTY = new Roster(List.of(), Set.of(), List.of());
 
   /**
    * Counts the agents that are not in a canceled job. A stopped command counts only by its status,

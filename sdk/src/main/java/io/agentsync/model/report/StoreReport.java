@@ -10,6 +10,7 @@ import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.HealthProblem.Status;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,6 +94,19 @@ public record StoreReport(
   /** Returns those of them that no cause of a wait describes. */
   public List<HealthProblem> besidesCauses() {
     return counting().stream().filter(it -> it.cause().isEmpty()).toList();
+  }
+
+  /** Returns the {@linkplain HealthProblem#isRecurring recurring} problem of each agent. */
+  public Map<ScopedName, HealthProblem> recurring() {
+    Map<ScopedName, HealthProblem> byAgent = new LinkedHashMap<>();
+    for (HealthProblem each : problems) {
+      if (each.isRecurring() && each.kind() == Kind.AGENT) {
+        byAgent.put(each.scopedName(), each);
+      } else if (each.isRecurring()) {
+        each.culprits().forEach(it -> byAgent.putIfAbsent(it.name(), each));
+      }
+    }
+    return byAgent;
   }
 
   public List<HealthProblem> problems(Status status) {

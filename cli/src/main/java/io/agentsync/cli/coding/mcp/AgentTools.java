@@ -235,7 +235,8 @@ final class AgentTools {
                 shown,
                 true,
                 points.cleanedUp(),
-                points.quietTeams()),
+                points.quietTeams(),
+                List.of()),
             new RegistryReport(
                 store, now, running, progress().ofAgents(running), Optional.empty(), List.of()));
   }

@@ -12,6 +12,7 @@ import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Shows the agents that have died, failed or stopped responding while they hold up no wait. */
@@ -22,9 +23,11 @@ record UnhealthyAgentLines(String store, List<AgentTrouble> agents) {
     if (agents.isEmpty()) {
       return List.of();
     }
-    List<AgentTrouble> byName = NameOrder.within(agents, it -> it.name().scope(), AgentTrouble::id);
+    List<AgentTrouble> worstFirst =
+        new ArrayList<>(NameOrder.within(agents, it -> it.name().scope(), AgentTrouble::id));
+    worstFirst.sort(Comparator.comparing(AgentTrouble::severity).reversed());
     List<String> lines = new ArrayList<>();
-    for (AgentTrouble agent : byName.subList(0, Math.min(most, agents.size()))) {
+    for (AgentTrouble agent : worstFirst.subList(0, Math.min(most, agents.size()))) {
       String what = agent.died() && !isDropped(agent) ? " is dead" : ": " + agent.message();
       String when =
           agent.died()

@@ -1,6 +1,7 @@
 package io.agentsync.cli.render.list;
 
 import io.agentsync.cli.render.BusyStore;
+import io.agentsync.cli.render.CauseLines;
 import io.agentsync.cli.render.CauseSections;
 import io.agentsync.cli.render.GatherNotes;
 import io.agentsync.cli.render.Metrics;
@@ -20,6 +21,7 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.QuietTeam;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
@@ -50,6 +52,7 @@ import java.util.function.Predicate;
  * @param sumsUpJobs whether one line stands for the completed stages of all jobs
  * @param cleanedUp the running teams whose phases a cleanup has removed
  * @param quiet the quiet teams, if the report has looked for them
+ * @param recurring the problems of agents that keep failing, which no cause shows
  */
 public record ListReport(
     String store,
@@ -61,7 +64,8 @@ public record ListReport(
     List<WaitStatus> all,
     boolean sumsUpJobs,
     List<Team> cleanedUp,
-    List<QuietTeam> quiet)
+    List<QuietTeam> quiet,
+    List<HealthProblem> recurring)
     implements Report {
 
   /** From this width on, the rows of jobs and runs keep their state, their name and their age. */
@@ -87,7 +91,7 @@ public record ListReport(
       List<Explanation> causes,
       List<WaitStatus> points,
       List<Problem> problems) {
-    this(store, now, causes, points, problems, true, points, true, List.of(), List.of());
+    this(store, now, causes, points, problems, true, points, true, List.of(), List.of(), List.of());
   }
 
   /** Returns whether the table has nothing to show. */
@@ -98,10 +102,15 @@ public record ListReport(
   @Override
   public List<String> table(TextStyle ofTerminal) {
     TextStyle style = ofTerminal.naming(ShownNames.of(all));
+    List<String> agents = CauseLines.ofAgents(recurring, style);
     if (isEmpty()) {
-      return List.of();
+      return agents;
     }
     List<String> lines = style.pageOf(store);
+    if (!agents.isEmpty()) {
+      lines.addAll(agents);
+      lines.add("");
+    }
     TeamLines teams = new TeamLines(all, cleanedUp, quiet, causes, now);
     if (points.isEmpty()) {
       lines.addAll(teams.lines(style));

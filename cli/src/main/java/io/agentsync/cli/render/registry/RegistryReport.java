@@ -1,6 +1,7 @@
 package io.agentsync.cli.render.registry;
 
 import io.agentsync.cli.render.BusyStore;
+import io.agentsync.cli.render.CauseLines;
 import io.agentsync.cli.render.LivenessMark;
 import io.agentsync.cli.render.ModelFields;
 import io.agentsync.cli.render.ProgressMark;
@@ -20,6 +21,7 @@ import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
 import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.Team;
@@ -35,6 +37,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -49,6 +52,7 @@ import java.util.stream.Stream;
  * @param staleAfter time without a heartbeat after which an agent is marked as stale
  * @param problems what could not be read
  * @param past the agents that finished jobs and runs have left behind
+ * @param recurring the problems of the agents that keep failing
  * @param queued the number of workers that have no row because they have not started
  * @param verbose whether to add lines for metadata, and for roles and capabilities that do not fit
  */
@@ -60,6 +64,7 @@ public record RegistryReport(
     Optional<Duration> staleAfter,
     List<Problem> problems,
     Set<ScopedName> past,
+    Map<ScopedName, HealthProblem> recurring,
     ScopeLabels labels,
     ShownNames names,
     long queued,
@@ -119,6 +124,7 @@ public record RegistryReport(
         staleAfter,
         problems,
         Set.of(),
+        Map.of(),
         ScopeLabels.WHOLE,
         ShownNames.STORED,
         0,
@@ -212,6 +218,7 @@ public record RegistryReport(
     if (!agent.calledOff()
         && (agent.info().status() == AgentStatus.ERROR
             || progress.isSuspended(agent)
+            || recurring.containsKey(agent.name())
             || LivenessMark.of(agent.info().liveness()).tone() == Tone.BAD)) {
       return 0;
     }
@@ -255,7 +262,7 @@ public record RegistryReport(
         .toList();
   }
 
-  /** Returns what the stalled agents are doing, followed by an empty line. */
+  /** Returns which agents keep failing and what the stalled ones are doing, and an empty line. */
   private List<String> evidence(TextStyle style) {
     Map<String, List<String>> alike = new LinkedHashMap<>();
     for (AgentEntry agent : agents.stream().sorted(FOR_PEOPLE).toList()) {
@@ -269,7 +276,13 @@ public record RegistryReport(
                     .add(labels.label(agent, names)));
       }
     }
-    List<String> lines = new ArrayList<>();
+    List<HealthProblem> failing =
+        agents.stream()
+            .map(it -> recurring.get(it.name()))
+            .filter(Objects::nonNull)
+            .distinct()
+            .toList();
+    List<String> lines = new ArrayList<>(CauseLines.ofAgents(failing, style));
     alike.entrySet().stream()
         .limit(MOST_EXPLAINED)
         .map(it -> Phrases.first(it.getValue(), 1) + ": " + it.getKey())
@@ -287,25 +300,30 @@ public record RegistryReport(
 
   /** Returns the columns that a narrow terminal drops, the least useful first. */
   private String[] dispensable() {
-    if (staleAfter.isEmpty() && agents.stream().allMatch(this::isMember)) {
-      // Members wait at their team's phase, and PROGRESS says that they do.
-      return new String[] {
-        "PROCESS",
-        "CAPABILITIES",
-        "ROLE",
-        "LAST SEEN",
-        "WAITING AT",
-        "STATUS",
-        "LAST ACTION",
-        "PROGRESS"
-      };
+    if (staleAfter.isPresent()) {
+      // LAST SEEN holds the "stale" mark, which matters if the user has asked for it.
+      return new String[] {"PROCESS", "CAPABILITIES", "ROLE", "LAST ACTION", "STATUS", "PROGRESS"};
     }
-    // LAST SEEN holds the "stale" mark, which matters if the user has asked for it.
-    return staleAfter.isPresent()
-        ? new String[] {"PROCESS", "CAPABILITIES", "ROLE", "LAST ACTION", "STATUS", "PROGRESS"}
-        : new String[] {
-          "PROCESS", "CAPABILITIES", "ROLE", "LAST SEEN", "STATUS", "LAST ACTION", "PROGRESS"
-        };
+    List<String> order = new ArrayList<>(List.of("PROCESS", "CAPABILITIES", "ROLE", "LAST SEEN"));
+    boolean pool =
+        agents.stream().anyMatch(it -> it.guest().isPresent() || it.application().isPresent());
+    boolean team = pool || agents.stream().allMatch(this::isMember);
+    if (team) {
+      // Members wait at their team's phase, and PROGRESS says that they do.
+      order.add("WAITING AT");
+    }
+    if (team && hasCapabilities() && !verbose) {
+      // A team divides its work by capabilities. With -v, they get lines of their own instead.
+      order.remove("CAPABILITIES");
+      order.addAll(List.of("LAST ACTION", "STATUS", "CAPABILITIES", "PROGRESS"));
+    } else {
+      order.addAll(List.of("STATUS", "LAST ACTION", "PROGRESS"));
+    }
+    return order.toArray(String[]::new);
+  }
+
+  private boolean hasCapabilities() {
+    return agents.stream().anyMatch(it -> !it.info().syncCapabilities().isEmpty());
   }
 
   @Override
@@ -378,7 +396,7 @@ public record RegistryReport(
     if (agents.stream().anyMatch(agent -> !role(agent).isEmpty())) {
       columns.add(new Column<>("ROLE", agent -> text(Optional.of(role(agent)))));
     }
-    if (agents.stream().anyMatch(agent -> !agent.info().syncCapabilities().isEmpty())) {
+    if (hasCapabilities()) {
       columns.add(
           new Column<>("CAPABILITIES", agent -> Table.names(agent.info().syncCapabilities())));
     }
@@ -429,9 +447,12 @@ public record RegistryReport(
     if (isPast(agent) && !agent.canceled()) {
       return Table.cell(SyncPointMark.ERROR.symbol(style) + " " + liveness);
     }
-    return agent.calledOff()
-        ? Table.cell(Tone.MUTED, SyncPointMark.CANCELED.symbol(style) + " " + liveness)
-        : LivenessMark.of(agent, progress).cell(liveness, style);
+    if (agent.calledOff()) {
+      return Table.cell(Tone.MUTED, SyncPointMark.CANCELED.symbol(style) + " " + liveness);
+    }
+    boolean failsAgain = liveness != Liveness.DEAD && recurring.containsKey(agent.name());
+    return (failsAgain ? LivenessMark.SUSPECT : LivenessMark.of(agent, progress))
+        .cell(liveness, style);
   }
 
   private Table.Cell progressCell(AgentEntry agent) {

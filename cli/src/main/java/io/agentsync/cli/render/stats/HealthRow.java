@@ -82,6 +82,15 @@ public record HealthRow(HealthProblem problem, Text id, Text reason, boolean pro
     return new HealthRow(first, first.name(), reason, first.isOfProgram());
   }
 
+  /** Describes one problem in as few words as possible before its reason. */
+  public static Text brief(HealthProblem problem, Instant now) {
+    HealthRow row = ofLine(List.of(problem), now);
+    if (problem.kind() == Kind.STORE) {
+      return row.reason;
+    }
+    return row.program ? row.shownSentence() : Text.of(row.id, ": ", row.reason);
+  }
+
   /** Returns the message of a problem, which for a held-up agent begins with its wait. */
   public static Text message(HealthProblem problem) {
     return problem

@@ -37,10 +37,16 @@ public record HealthSummary(List<HealthRow> rows, int hidden) {
       firsts.add(line.get(0));
       lines.put(line.get(0), line);
     }
+    List<List<HealthProblem>> groups =
+        new ArrayList<>(
+            (firsts.size() <= MOST_LISTED ? each(firsts) : groups(firsts))
+                .limit(mostRows)
+                .toList());
+    ProblemLines.worstUnless(firsts, it -> groups.stream().anyMatch(group -> group.contains(it)))
+        .ifPresent(it -> groups.addFirst(List.of(it)));
     List<HealthRow> rows = new ArrayList<>();
     int hidden = problems.size();
-    for (List<HealthProblem> group :
-        (firsts.size() <= MOST_LISTED ? each(firsts) : groups(firsts)).limit(mostRows).toList()) {
+    for (List<HealthProblem> group : groups.stream().limit(mostRows).toList()) {
       List<List<HealthProblem>> shown = group.stream().map(lines::get).toList();
       rows.add(row(group, HealthRow.ofLine(shown.get(0), now)));
       hidden -= shown.stream().mapToInt(List::size).sum();

@@ -7,6 +7,7 @@ import io.agentsync.cli.render.list.ListReport;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
+import io.agentsync.model.report.HealthProblem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,6 +23,10 @@ public record OverviewReport(StatsReport stats, ListReport list, ProgressMark pr
       return stats.table(style);
     }
     if (list.isBrief(style)) {
+      lines.addAll(
+          CauseLines.ofAgents(
+              stats.report().besidesCauses().stream().filter(HealthProblem::isRecurring).toList(),
+              style));
       lines.addAll(
           style.wrap(
               style.paint(

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Arranges problems for people: a cause comes before the agents that it has {@link HeldUp}. */
@@ -58,6 +59,15 @@ public final class ProblemLines {
   public static Optional<HealthProblem> worst(List<HealthProblem> problems) {
     return causesFirst(problems, it -> it).stream()
         .min(Comparator.comparing(HealthProblem::severity).reversed());
+  }
+
+  /** Returns the worst problem, unless one that is as severe is shown already. */
+  public static Optional<HealthProblem> worstUnless(
+      List<HealthProblem> problems, Predicate<HealthProblem> isShown) {
+    return worst(problems)
+        .filter(worst ->
+            problems.stream()
+                .noneMatch(it -> it.severity() == worst.severity() && isShown.test(it)));
   }
 
   /** A wait that was given up is no problem itself, so only its culprits can be listed. */
