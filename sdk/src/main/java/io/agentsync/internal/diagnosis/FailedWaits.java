@@ -29,6 +29,7 @@ import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncStatuses;
+import io.agentsync.internal.syncpoint.TimeoutOwner;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;
@@ -66,6 +67,7 @@ public final class FailedWaits {
    *
    * @param point the generation; in a gather, the leads stand for the arrived agents
    * @param due when the wait was over
+   * @param endedBy whose timeout has ended it, if that may surprise the reader
    * @param occasion what has ended
    * @param uncollected whether it is a gather whose outcome no lead has received (G-9)
    * @param nextAttempt what repeats it, if it is a gather in a job
@@ -77,6 +79,7 @@ public final class FailedWaits {
       SyncStatus point,
       Scope scope,
       Instant due,
+      Optional<Text> endedBy,
       RootCause root,
       CauseText.Occasion occasion,
       boolean uncollected,
@@ -94,7 +97,17 @@ public final class FailedWaits {
           OtherAgentsText.withAllFailures(
               root, same.stream().map(Failure::root).toList(), List.of());
       return new Failure(
-          point, scope, due, all, occasion, uncollected, nextAttempt, renewed, withdrawn, lost);
+          point,
+          scope,
+          due,
+          endedBy,
+          all,
+          occasion,
+          uncollected,
+          nextAttempt,
+          renewed,
+          withdrawn,
+          lost);
     }
 
     /** A record keeps less of a sample, so causes are compared in the form that is stored. */
@@ -122,12 +135,19 @@ public final class FailedWaits {
     }
 
     public static Failure of(String syncId, Scope scope, Generation ended, RootCause root) {
+      return of(syncId, scope, ended, root, Optional.empty());
+    }
+
+    /** Returns the failure as one call sees it. */
+    public static Failure of(
+        String syncId, Scope scope, Generation ended, RootCause root, Optional<JoinRequest> call) {
       End end = ended.end().orElseThrow();
       SyncStatus status = SyncStatuses.status(syncId, ended, end.at()).inRun(scope.run());
       return new Failure(
           SyncStatuses.withWaiting(status, ended.waiting()),
           scope,
           end.due(),
+          TimeoutOwner.of(ended, call),
           root,
           ended instanceof Gather attempt ? ofAttempt(attempt) : CauseText.Occasion.ENDED_BARRIER,
           ended instanceof Gather it && !it.queries().collected(),
@@ -158,8 +178,14 @@ public final class FailedWaits {
       Set<String> agents = responsible();
       Set<String> blocked = new TreeSet<>(point.arrived());
       blocked.removeAll(agents);
-      return FailedWaits.cause(
-          text, text.adviceAfterLossOf(lost), agents, blocked, point.syncId(), point.endedAt());
+      Explanation found =
+          FailedWaits.cause(
+              text, text.adviceAfterLossOf(lost), agents, blocked, point.syncId(), point.endedAt());
+      if (endedBy.isEmpty()) {
+        return found;
+      }
+      Text note = Text.of("; ", point.syncId(), " was ended by ", endedBy.get());
+      return found.toBuilder().evidence(Text.of(found.evidence(), note)).build();
     }
 
     /** Returns the root cause with a chain of waits that includes this one. */

@@ -302,6 +302,7 @@ public record GatherOutcomes(GatherSnapshot gather, Scope scope, Audience audien
         wait,
         scope,
         gather.due(),
+        gather.endedBy(),
         root,
         Failure.ofAttempt(gather.reopened()),
         !gather.status().collected(),

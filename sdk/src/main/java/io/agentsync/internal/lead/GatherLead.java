@@ -185,6 +185,12 @@ public final class GatherLead<T> {
       return new GatherFailedException(gathered, "");
     }
     List<CharSequence> advice = new ArrayList<>();
+    if (latest != null) {
+      latest
+          .gather()
+          .endedBy()
+          .ifPresent(it -> advice.add(Text.of("The gather was ended by ", it, ".")));
+    }
     if (name.space().inJob()) {
       // The message already says what went wrong, but not how to repeat the work.
       summary(gathered).stream().skip(1).forEach(advice::add);

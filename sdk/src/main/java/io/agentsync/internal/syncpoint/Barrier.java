@@ -48,6 +48,7 @@ public final class Barrier extends Generation {
 
   private final Spec spec;
   private final boolean declared;
+  private final boolean bound;
   private final PhaseAttempt attempt;
   private final Map<String, Withdrawal> withdrawals = new HashMap<>();
   private final List<Departure> departures = new ArrayList<>();
@@ -75,6 +76,7 @@ public final class Barrier extends Generation {
     super(point.nextNumber(), nonce, spec.timeout(), openedAt);
     this.spec = spec;
     this.declared = declared;
+    this.bound = point.boundSpec().isPresent();
     PhaseAttempt previous = point.newestAttempt().orElse(null);
     this.attempt = previous == null ? PhaseAttempt.first(point, this) : previous.followedBy(this);
   }
@@ -238,20 +240,9 @@ public final class Barrier extends Generation {
 
   @Override
   void timeout(Timeout record) {
-    if (deadlines.running(record.deadline()).isPresent()) {
-      String names =
-          missing().size() > MOST_IN_REASON ? Phrases.few(missing()) : Phrases.list(missing());
-      Optional<String> reason = Optional.of("still missing: " + names);
-      end =
-          new End(
-              SyncOutcome.TIMED_OUT,
-              reason,
-              Optional.empty(),
-              record.op(),
-              record.at(),
-              record.cause(),
-              due(Optional.of(record.deadline()), record.at()));
-    }
+    String names =
+        missing().size() > MOST_IN_REASON ? Phrases.few(missing()) : Phrases.list(missing());
+    endAt(record, SyncOutcome.TIMED_OUT, "still missing: " + names);
   }
 
   void lost(Lost record) {
@@ -303,6 +294,11 @@ public final class Barrier extends Generation {
     return attempt.isPhase() && attempt.isRetry()
         ? Optional.of(attempt.waitingSince())
         : super.waitingSince();
+  }
+
+  @Override
+  boolean hasDeclaredTimeout() {
+    return declared || bound;
   }
 
   @Override

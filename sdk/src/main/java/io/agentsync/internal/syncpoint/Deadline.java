@@ -19,6 +19,11 @@ public record Deadline(String id, Moment from, Duration after) {
     return since.isNegative() ? later.wall() : later.wallAfter(since.negated());
   }
 
+  /** Returns whether the record with an operation ID has started or extended this deadline. */
+  boolean isSetBy(String op) {
+    return id.endsWith(":" + op);
+  }
+
   Deadline plus(Duration more) {
     return new Deadline(id, from, after.plus(more));
   }

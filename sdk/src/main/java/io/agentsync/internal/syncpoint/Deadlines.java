@@ -19,6 +19,8 @@ final class Deadlines {
   private final Map<String, Deadline> shorter = new LinkedHashMap<>();
   private @Nullable Arrive first;
   private @Nullable Deadline main;
+  private @Nullable Deadline extended;
+  private @Nullable Deadline passed;
 
   Deadlines(Duration timeout) {
     this.timeout = timeout;
@@ -64,10 +66,26 @@ final class Deadlines {
   void allWithdrawn() {
     first = null;
     main = null;
+    extended = null;
   }
 
-  void replaceBy(Deadline later) {
+  void replace(Deadline judged, Deadline later) {
+    extended = extended == null ? judged : extended;
     shorter.clear();
     main = later;
+  }
+
+  /** Returns the deadline from which the first extension was measured. */
+  Optional<Deadline> extended() {
+    return Optional.ofNullable(extended);
+  }
+
+  void pass(Deadline last) {
+    passed = last;
+  }
+
+  /** Returns the deadline that has ended the generation. */
+  Optional<Deadline> passed() {
+    return Optional.ofNullable(passed);
   }
 }

@@ -773,13 +773,7 @@ public final class Gather extends Generation {
 
   @Override
   void timeout(Timeout record) {
-    if (deadlines.running(record.deadline()).isPresent()) {
-      SyncOutcome outcome = tally().outcomeAtDeadline();
-      Optional<String> reason = Optional.of(tally().words(" by the deadline"));
-      Instant due = due(Optional.of(record.deadline()), record.at());
-      end =
-          new End(outcome, reason, Optional.empty(), record.op(), record.at(), record.cause(), due);
-    }
+    endAt(record, tally().outcomeAtDeadline(), tally().words(" by the deadline"));
   }
 
   @Override

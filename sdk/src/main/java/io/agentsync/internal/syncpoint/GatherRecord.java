@@ -191,7 +191,7 @@ public sealed interface GatherRecord extends SyncRecord
           agent,
           session,
           new ExpectedSpec(Optional.empty(), Optional.empty()),
-          Optional.empty(),
+          Optional.of(plan.timeout()),
           Optional.empty(),
           ArrivalStatus.OK,
           Optional.empty(),

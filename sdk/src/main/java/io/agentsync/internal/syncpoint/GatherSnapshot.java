@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
  * @param unstarted the missing workers that, unlike other workers, have not recorded a start
  * @param skipped the workers of a fan-out that have failed without being started
  * @param due when the wait was over, or else when the copy was made
+ * @param endedBy whose timeout has ended it, if its leads had different ones
  * @param receipts the receipt for each worker's last delivery since its newest start
  * @param firstResults the first success of each worker
  * @param surplus the workers beyond the number that the lead gave
@@ -59,6 +60,7 @@ public record GatherSnapshot(
     Set<String> unstarted,
     Set<String> skipped,
     Instant due,
+    Optional<Text> endedBy,
     Map<String, Delivery.Status> receipts,
     Map<String, FirstResult> firstResults,
     Set<String> surplus,
@@ -99,6 +101,7 @@ public record GatherSnapshot(
         unstarted,
         skipped,
         due,
+        endedBy,
         receipts,
         firstResults,
         surplus,
@@ -157,6 +160,7 @@ public record GatherSnapshot(
                 .filter(it -> gather.startOf(it).isEmpty())
                 .collect(Collectors.toSet()),
         gather.end().map(End::due).orElse(now.wall()),
+        TimeoutOwner.of(gather, Optional.empty()),
         Map.copyOf(gather.lastReceipts()),
         gather.results().firstResults(),
         gather.queries().surplus(),

@@ -145,6 +145,11 @@ public abstract sealed class Generation permits Barrier, Gather {
     return false;
   }
 
+  /** Returns whether the timeout of its spec comes from a declaration. */
+  boolean hasDeclaredTimeout() {
+    return false;
+  }
+
   void dismiss(Dismissal how) {
     dismissal = Optional.of(how);
   }
@@ -306,7 +311,7 @@ public abstract sealed class Generation permits Barrier, Gather {
   /** Returns the arrival from which a deadline runs; empty if an operator has set it. */
   public Optional<Arrive> arrivalOf(Deadline deadline) {
     return Stream.concat(deadlines.first().stream(), claims.inOrder().stream())
-        .filter(arrival -> deadline.id().endsWith(":" + arrival.op()))
+        .filter(arrival -> deadline.isSetBy(arrival.op()))
         .findFirst();
   }
 
@@ -350,7 +355,7 @@ public abstract sealed class Generation permits Barrier, Gather {
     if (judged == null) {
       return false;
     }
-    deadlines.replaceBy(record.replacementOf(judged));
+    deadlines.replace(judged, record.replacementOf(judged));
     if (!record.renewal()) {
       extensions.add(record);
     }
@@ -382,6 +387,7 @@ public abstract sealed class Generation permits Barrier, Gather {
       return;
     }
     Optional<String> actor = Optional.of(record.actor());
+    Instant due = record.deadline().map(id -> pass(id, record.at())).orElse(record.at().wall());
     end =
         new End(
             SyncOutcome.FORCED,
@@ -390,14 +396,30 @@ public abstract sealed class Generation permits Barrier, Gather {
             record.op(),
             record.at(),
             record.cause(),
-            due(record.deadline(), record.at()));
+            due);
   }
 
-  Instant due(Optional<String> deadline, Moment written) {
-    return deadline
-        .flatMap(deadlines::running)
-        .map(passed -> passed.plus(overtime()).passedBy(written))
-        .orElse(written.wall());
+  /** Ends this generation because one of its deadlines has passed, unless that no longer runs. */
+  void endAt(Timeout record, SyncOutcome outcome, String reason) {
+    if (deadlines.running(record.deadline()).isPresent()) {
+      Instant due = pass(record.deadline(), record.at());
+      end =
+          new End(
+              outcome,
+              Optional.of(reason),
+              Optional.empty(),
+              record.op(),
+              record.at(),
+              record.cause(),
+              due);
+    }
+  }
+
+  /** Notes which running deadline ends this generation, and returns when it has passed. */
+  private Instant pass(String deadline, Moment written) {
+    Deadline passed = deadlines.running(deadline).orElseThrow();
+    deadlines.pass(passed);
+    return passed.plus(overtime()).passedBy(written);
   }
 
   void note(Mismatch record) {

@@ -23,6 +23,7 @@ import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Participant;
 import io.agentsync.model.Severity;
+import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Desertion;
 import io.agentsync.model.report.Explanation;
@@ -187,9 +188,21 @@ public final class DiagnosisText {
               : "deadline " + TimeText.until(deadline, now));
     }
     if (gather.map(it -> it.expected().isPresent()).orElse(true)) {
-      facts.add("timeout " + TimeText.length(point.timeout()));
+      facts.add(
+          "timeout "
+              + TimeText.length(point.timeout())
+              + (isCutShort() ? " (an agent set a shorter one)" : ""));
     }
     return Text.join(", ", facts);
+  }
+
+  /** Returns whether a barrier's deadline comes well before its timeout is over (SP-10). */
+  private boolean isCutShort() {
+    boolean timedOut = point.outcome().equals(Optional.of(SyncOutcome.TIMED_OUT));
+    Instant due = (timedOut ? point.endedAt() : point.deadline()).orElse(null);
+    return gather.isEmpty()
+        && due != null
+        && due.plusSeconds(1).isBefore(point.startedAt().orElseThrow().plus(point.timeout()));
   }
 
   private List<String> workers() {

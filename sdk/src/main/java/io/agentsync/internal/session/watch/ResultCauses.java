@@ -224,7 +224,7 @@ public final class ResultCauses {
         .map(facts -> facts.togetherIf(executesTogether))
         .map(facts ->
             new Explained(
-                Failure.of(point.id(), scope, ended, facts)
+                Failure.of(point.id(), scope, ended, facts, Optional.ofNullable(call))
                     .explanation(pause)
                     .to(causes.audience()),
                 facts.reason() instanceof Unexamined));
