@@ -470,6 +470,10 @@ public final class AgentSynchronizer implements AutoCloseable {
    * has already ended. If it ends because all of its waiting agents have died, this method waits
    * for the next one.
    *
+   * <p>For the outcome of your own arrival, {@linkplain #awaitSyncPoint(String, long, Duration)
+   * pass its generation}. A teammate may have opened the next one, in which you would wait for
+   * yourself.
+   *
    * <p>A read-only database role can wait, too. It cannot end an overdue generation, so it gets a
    * {@link ReadOnlyStoreException} if no other process does.
    *

@@ -7,9 +7,13 @@ import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SyncJob;
 import io.agentsync.internal.session.PrintedWarnings;
+import io.agentsync.model.SyncOptions;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -42,7 +46,24 @@ class SilentMistakesTest {
             a.at("empty").only("a", "b").meet();
           }
         }
+        observe(sync);
       }
+    }
+
+    private static void observe(AgentSynchronizer sync) throws Exception {
+      SyncOptions brief = SyncOptions.builder().timeout(Duration.ofMillis(300)).build();
+      sync.agent("b")
+          .run(b -> {
+            sync.arrive("byOther", "a", Set.of("a", "b"), brief);
+            FutureTask<?> other = new FutureTask<>(() -> sync.awaitSyncPoint("byOther"));
+            Thread.ofVirtual().start(other);
+            other.get();
+            // This generation has already ended, so b does not wait.
+            sync.awaitSyncPoint("byOther");
+
+            sync.arrive("byItself", "a", Set.of("a", "b"), brief);
+            sync.awaitSyncPoint("byItself");
+          });
     }
 
     private static AgentSynchronizer open(String job) {
@@ -88,5 +109,18 @@ class SilentMistakesTest {
   @Test
   void anUnnamedAgentWithoutAPayloadIsNotReported() {
     assertThat(warningsAbout("empty")).isEmpty();
+  }
+
+  @Test
+  void anAgentThatHasObservedAGenerationThatNeededItIsTold() {
+    assertThat(warningsAbout("b was waiting for itself: byItself#1"))
+        .singleElement()
+        .asString()
+        .contains("Pass the generation");
+  }
+
+  @Test
+  void anAgentIsNotBlamedIfAnotherThreadHasObserved() {
+    assertThat(warningsAbout("itself: byOther")).isEmpty();
   }
 }

@@ -142,7 +142,8 @@ class ExecEvidenceTest {
 
     var waited = toolWith("AGENT_SYNC_AGENT", "a").run("wait", "p", "--timeout", "1ms");
 
-    assertThat(waited.err()).contains("p is waiting for a, and you are a", "sync-diag sync p");
+    assertThat(waited.err())
+        .contains("p is waiting for a, and you are a", "itself", "sync-diag sync p", "p#N");
     assertThat(waited.code()).isEqualTo(6);
   }
 

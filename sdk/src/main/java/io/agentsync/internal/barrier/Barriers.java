@@ -1,9 +1,12 @@
 package io.agentsync.internal.barrier;
 
 import io.agentsync.internal.codec.SyncRecordCodec;
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.KeptRounds;
 import io.agentsync.internal.session.ArrivalLog.Call;
+import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.session.SyncFuture;
+import io.agentsync.internal.session.watch.WaitCauses;
 import io.agentsync.internal.synchronizer.ScopeContext;
 import io.agentsync.internal.syncpoint.DeclareOperation;
 import io.agentsync.internal.syncpoint.Gather;
@@ -13,19 +16,23 @@ import io.agentsync.internal.syncpoint.WatchOperation;
 import io.agentsync.internal.syncpoint.WithdrawOperation;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
+import io.agentsync.model.Cause;
 import io.agentsync.model.InternalModel;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncOptions;
+import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
 
 /** The calls of agents at the barriers of one scope. This class is thread-safe. */
 public final class Barriers {
@@ -139,25 +146,49 @@ public final class Barriers {
   public Optional<SyncResult> watch(
       JournalName point, long generation, Optional<Duration> maxWait, Runnable check)
       throws InterruptedException {
-    return context
-        .waits()
-        .watching(
-            point.id(),
-            () -> {
-              try {
-                check.run();
-                return context.await(point, watching(point, generation), maxWait);
-              } catch (UnknownSyncPointException unknown) {
-                JournalName gather = SyncSpaces.gather(point);
-                boolean hasAttempts = context.scope().isJob();
-                if ((generation > Gather.NUMBER && !hasAttempts)
-                    || !SyncSpaces.isUsed(context.store(), gather)) {
-                  throw unknown;
-                }
-                long attempt = hasAttempts ? generation : Gather.NUMBER;
-                return context.await(gather, watching(gather, attempt), maxWait);
-              }
-            });
+    Optional<SyncResult> seen =
+        context
+            .waits()
+            .watching(
+                point.id(),
+                () -> {
+                  try {
+                    check.run();
+                    return context.await(point, watching(point, generation), maxWait);
+                  } catch (UnknownSyncPointException unknown) {
+                    JournalName gather = SyncSpaces.gather(point);
+                    boolean hasAttempts = context.scope().isJob();
+                    if ((generation > Gather.NUMBER && !hasAttempts)
+                        || !SyncSpaces.isUsed(context.store(), gather)) {
+                      throw unknown;
+                    }
+                    long attempt = hasAttempts ? generation : Gather.NUMBER;
+                    return context.await(gather, watching(gather, attempt), maxWait);
+                  }
+                });
+    seen.ifPresent(it -> warnOfWaitForItself(point, it));
+    return seen;
+  }
+
+  /** Only a timeout proves the mistake: until then, another thread may arrive for the agent. */
+  private void warnOfWaitForItself(JournalName point, SyncResult result) {
+    StoreSession session = context.handle().present().orElse(null);
+    Instant ended = result.cause().flatMap(Cause::since).orElse(null);
+    if (session == null
+        || ended == null
+        || result.outcome() != SyncOutcome.TIMED_OUT
+        || ended.isBefore(context.time().now().wall().minus(result.waited()))) {
+      return;
+    }
+    for (String agent : result.missing()) {
+      if (session.agents().activity().isOwnThread(AgentJournals.at(point, agent))) {
+        LoggerFactory.getLogger(WaitCauses.class)
+            .warn(
+                "Agent {} was waiting for itself: {} needed it, but its thread was in awaitSyncPoint, which only observes. Pass the generation whose outcome it wants, or have it arrive first.",
+                agent,
+                context.scope().inLog(point.id() + "#" + result.generation()));
+      }
+    }
   }
 
   /** Waits for a barrier's generation or, if that dies out, for the next one (SP-26). */

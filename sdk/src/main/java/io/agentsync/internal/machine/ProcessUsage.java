@@ -25,8 +25,10 @@ public record ProcessUsage(
   public enum Role {
     /** It does the command's work. */
     WORKER,
-    /** It is a use of {@code sync-diag} that arrives or waits at a sync point. */
+    /** It is a use of {@code sync-diag} that arrives at a sync point, or leads a gather. */
     ARRIVAL,
+    /** It is {@code sync-diag wait}, which does not arrive. */
+    OBSERVER,
     /** It is a use of {@code sync-diag} that runs a stage, a job or a member, and so watches it. */
     RUNNER,
     /** It is any other use of {@code sync-diag}. */
@@ -36,7 +38,11 @@ public record ProcessUsage(
 
     /** Returns whether the process is {@code sync-diag}, whose activity is not progress. */
     public boolean isTool() {
-      return this == ARRIVAL || this == RUNNER || this == TOOL;
+      return isAtSyncPoint() || this == RUNNER || this == TOOL;
+    }
+
+    public boolean isAtSyncPoint() {
+      return this == ARRIVAL || this == OBSERVER;
     }
   }
 

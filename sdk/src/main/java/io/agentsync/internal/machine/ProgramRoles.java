@@ -15,7 +15,7 @@ final class ProgramRoles {
       List.of(".GradleDaemon", ".KotlinCompileDaemon", ".MavenDaemon");
 
   private static final Set<String> ARRIVALS =
-      Set.of("sync", "--sync", "arrive", "--arrive", "gather", "wait", "--wait");
+      Set.of("sync", "--sync", "arrive", "--arrive", "gather");
 
   private ProgramRoles() {}
 
@@ -51,6 +51,8 @@ final class ProgramRoles {
     for (String word : words) {
       if (ARRIVALS.contains(word)) {
         return Role.ARRIVAL;
+      } else if (word.matches("(--)?wait")) {
+        return Role.OBSERVER;
       } else if (word.matches("(--)?(step|fanout|resume|phases)")) {
         return Role.RUNNER;
       } else if (word.matches("--|(--)?(exec|status)")) {

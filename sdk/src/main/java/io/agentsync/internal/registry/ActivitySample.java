@@ -37,6 +37,9 @@ public record ActivitySample(
     ExecutingThread executingThread,
     WaitsFor waitsFor) {
 
+  /** The stored detail of a blocked process that is {@code sync-diag wait}. */
+  public static final String OBSERVING = "observing a sync point";
+
   /** Where the thread of an agent's block or execution is while the agent's future is pending. */
   public enum ExecutingThread {
     UNKNOWN,

@@ -4,6 +4,7 @@ import io.agentsync.internal.machine.Blocking;
 import io.agentsync.internal.machine.ProcessProbe;
 import io.agentsync.internal.machine.ProcessUsage;
 import io.agentsync.internal.machine.ProcessUsage.Role;
+import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.internal.registry.WaitsFor;
 import io.agentsync.model.ProcessEvidence.Wait;
 import java.util.ArrayDeque;
@@ -69,6 +70,8 @@ final class ProcessTree {
     for (ProcessUsage process : processes.values()) {
       if (process.role() == Role.ARRIVAL) {
         waits.put(process.pid(), AT_SYNC_POINT);
+      } else if (process.role() == Role.OBSERVER) {
+        waits.put(process.pid(), Blocking.specific(Wait.OTHER, ActivitySample.OBSERVING));
       } else if (process.role() == Role.WORKER) {
         probe.blocking(process).ifPresent(wait -> waits.put(process.pid(), wait));
       }
@@ -94,7 +97,7 @@ final class ProcessTree {
   }
 
   boolean isAtSyncPoint() {
-    return processes.values().stream().anyMatch(process -> process.role() == Role.ARRIVAL);
+    return processes.values().stream().anyMatch(process -> process.role().isAtSyncPoint());
   }
 
   /** A helper that is listening for clients does not explain why another process is blocked. */

@@ -47,7 +47,7 @@ public final class Survivors {
     }
     return running.values().stream()
         .filter(process -> !running.containsKey(process.parent()))
-        .filter(process -> process.role() == Role.WORKER || process.role() == Role.ARRIVAL)
+        .filter(process -> process.role() == Role.WORKER || process.role().isAtSyncPoint())
         .min(Comparator.comparingLong(ProcessUsage::started).thenComparingLong(ProcessUsage::pid));
   }
 

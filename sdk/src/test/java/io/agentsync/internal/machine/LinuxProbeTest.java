@@ -171,7 +171,11 @@ class LinuxProbeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"wait p, ARRIVAL", "fanout f -- aws s3 sync, RUNNER", "exec a -- kubectl wait, TOOL"})
+  @CsvSource({
+    "wait p, OBSERVER",
+    "fanout f -- aws s3 sync, RUNNER",
+    "exec a -- kubectl wait, TOOL"
+  })
   void theWordsOfTheUsersCommandDoNotDecideTheRoleOfTheTool(String line, Role role) {
     List<String> words = List.of(("java -jar sync-diag.jar " + line).split(" ", -1));
 

@@ -2,6 +2,7 @@ package io.agentsync.internal.sampling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.diagnosis.reason.Activity;
 import io.agentsync.internal.machine.Blocking;
 import io.agentsync.internal.machine.Blocking.Receiver;
 import io.agentsync.internal.machine.ProcessUsage;
@@ -92,7 +93,7 @@ class CommandSamplerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"ARRIVAL, OTHERS", "RUNNER, OTHERS", "TOOL, NOBODY"})
+  @CsvSource({"ARRIVAL, OTHERS", "OBSERVER, OTHERS", "RUNNER, OTHERS", "TOOL, NOBODY"})
   void aCommandMayWaitForOtherAgentsThroughTheTool(Role role, WaitsFor expected) {
     command.child("java").as(role);
     read(10);
@@ -254,6 +255,14 @@ class CommandSamplerTest {
     read(20, i -> curl.uses(0, 0, 2 * 79));
 
     assertNeverWorking();
+  }
+
+  @Test
+  void aNestedWaitIsObserving() {
+    command.child("java").as(Role.OBSERVER);
+    read(10);
+
+    assertThat(Activity.of(latest())).isEqualTo(Activity.OBSERVING);
   }
 
   @Test

@@ -297,13 +297,15 @@ public final class WaitCommand extends Subcommand<ExitCode> {
     call.messages()
         .printError(
             Text.format(
-                "%s is waiting for %s, and you are %s (from %s), but `wait` does not arrive. To arrive, use `%s` or `%s`.",
+                "%s is waiting for %s, and you are %s (from %s), but `wait` does not arrive, so %s may be waiting for itself. To arrive, use `%s` or `%s`. For the outcome of an earlier arrival, pass its generation, as in %s#N.",
                 id.syncId(),
                 agent,
                 agent,
                 Invocation.AGENT_VARIABLE,
+                agent,
                 call.command(call.scope(), "sync", id.syncId()),
-                call.command(call.scope(), "arrive", id.syncId())));
+                call.command(call.scope(), "arrive", id.syncId()),
+                id.syncId()));
   }
 
   /**

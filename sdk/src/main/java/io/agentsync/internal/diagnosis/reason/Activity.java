@@ -1,8 +1,10 @@
 package io.agentsync.internal.diagnosis.reason;
 
+import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.text.Frames;
+import java.util.Optional;
 
 /** What a running agent is doing instead of arriving. */
 public enum Activity {
@@ -21,6 +23,8 @@ public enum Activity {
   SLEEP(Outlook.SLOW_OR_HUNG),
   WAITING(Outlook.SLOW_OR_HUNG),
   SYNC_POINT(Outlook.SLOW_OR_HUNG),
+  /** It is waiting for the outcome of some sync point, without arriving there. */
+  OBSERVING(Outlook.SLOW_OR_HUNG),
   /** Its wait is over, and its thread is waiting for the stages that follow. */
   STAGES(Outlook.SLOW_OR_HUNG),
   THREAD_ENDED(Outlook.BLOCKED),
@@ -82,7 +86,12 @@ public enum Activity {
       case NETWORK -> NETWORK;
       case LOCK -> LOCK;
       case DEADLOCKED -> DEADLOCKED;
-      case WAITING -> Frames.areInOurFuture(thread.frames()) ? STAGES : WAITING;
+      case WAITING -> {
+        if (thread.call().equals(Optional.of("AgentSynchronizer.awaitSyncPoint"))) {
+          yield OBSERVING;
+        }
+        yield Frames.areInOurFuture(thread.frames()) ? STAGES : WAITING;
+      }
       case AT_SYNC_POINT -> SYNC_POINT;
       case ENDED -> THREAD_ENDED;
     };
@@ -98,13 +107,14 @@ public enum Activity {
     if (processes.blocked().isEmpty()) {
       return WAITING;
     }
-    return switch (processes.blocked().get(0).on()) {
+    ProcessEvidence.Blocked first = processes.blocked().getFirst();
+    return switch (first.on()) {
       case STANDARD_INPUT -> STANDARD_INPUT;
       case PIPE -> PIPE;
       case FILE_LOCK -> FILE_LOCK;
       case NETWORK -> NETWORK;
       case SLEEP -> SLEEP;
-      case OTHER -> WAITING;
+      case OTHER -> first.detail().equals(ActivitySample.OBSERVING) ? OBSERVING : WAITING;
     };
   }
 }

@@ -165,7 +165,9 @@ record ProgressText(CauseText text, Work work) {
               "Check whether %s %s still running. If so, use a longer timeout",
               text.agents(), text.were()));
     }
-    if (work.error().isPresent() && work.activity().outlook() != Activity.Outlook.BLOCKED) {
+    if (work.error().isPresent()
+        && work.activity().outlook() != Activity.Outlook.BLOCKED
+        && work.activity() != Activity.OBSERVING) {
       return Advice.manual(
           Text.format(
               "Check whether that error is holding up %s (the end of standard error is stored)",
@@ -204,6 +206,16 @@ record ProgressText(CauseText text, Work work) {
       case WAITING -> Text.format("Check what is holding up %s", text.again());
       case SYNC_POINT ->
           "Find out where that thread is waiting. If it runs several agents, give each agent its own thread, as Agents.executeAll does";
+      // A sample has no arguments, so it does not show which generation is being observed.
+      case OBSERVING ->
+          Text.format(
+              "If %s %s observing a generation that needs %s own %s, %s is waiting for itself: pass the generation whose outcome it wants, or have it %s first. Otherwise, check the sync point that it is observing",
+              agents,
+              text.are(),
+              text.agree("its", "their"),
+              text.inGather() ? "delivery" : "arrival",
+              text.agree("it", "each"),
+              text.kind().arrive());
       case STAGES ->
           "Check the stages that follow the wait, such as thenApply. A thread dump shows them in the threads agent-sync-stages";
       case THREAD_ENDED ->

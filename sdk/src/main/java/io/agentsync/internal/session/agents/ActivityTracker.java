@@ -73,6 +73,12 @@ public final class ActivityTracker {
     }
   }
 
+  /** Returns whether the calling thread is running an agent's block or execution. */
+  public boolean isOwnThread(JournalName agent) {
+    Execution own = executing.get(agent);
+    return own != null && own.thread().equals(Thread.currentThread());
+  }
+
   /** Describes the calling thread, which is making an agent arrive. */
   public Caller caller(JournalName agent) {
     if (StagePool.current().isPresent()) {
