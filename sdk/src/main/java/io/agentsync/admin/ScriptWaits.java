@@ -58,15 +58,7 @@ public final class ScriptWaits {
    * listener.
    *
    * @param listener called on a library thread, which it must not block
-   */
-  public <T> T tellingCauses(String syncId, Consumer<Explanation> listener, Supplier<T> waiting) {
-    return tellingCauses(syncId, listener, any -> {}, waiting);
-  }
-
-  /**
-   * Does the same, and reports the wait if it is given up, even if the code then throws.
-   *
-   * @param givenUp called on this thread, before this method returns
+   * @param givenUp receives a wait that was given up, on this thread, even if the code then throws
    */
   public <T> T tellingCauses(
       String syncId,

@@ -8,8 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Contexts;
 import io.agentsync.internal.synchronizer.ScopeContext;
+import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.ExpectedSpec;
+import io.agentsync.internal.syncpoint.Membership;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.Spec;
@@ -212,6 +214,8 @@ class SignOfLifeTest {
                     ArrivalStatus.OK,
                     Optional.empty(),
                     true,
+                    Membership.NONE,
+                    Caller.UNKNOWN,
                     now),
                 (after, then, next) -> new Step.Done<>(true));
     context.session().run(context.point("p"), arrive);

@@ -137,6 +137,7 @@ class StoredCausesTest {
         .tellingCauses(
             "p",
             found -> told.add(found.toCause()),
+            _ -> {},
             () -> {
               while (!result.isDone()) {
                 time.advance(TIMEOUT.dividedBy(4));
@@ -168,6 +169,7 @@ class StoredCausesTest {
         .tellingCauses(
             "p",
             found -> told.add(found.kind()),
+            _ -> {},
             () -> {
               tickUntil(() -> told.contains(CauseKind.DEADLOCK));
               return told;
@@ -232,6 +234,7 @@ class StoredCausesTest {
         .tellingCauses(
             "p",
             found -> told.add(found.toCause()),
+            _ -> {},
             () -> {
               tickUntil(() -> told.size() >= count);
               return told;

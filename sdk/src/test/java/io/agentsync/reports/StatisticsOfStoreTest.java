@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.internal.codec.SyncRecordCodec;
+import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.ExpectedSpec;
+import io.agentsync.internal.syncpoint.Membership;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -192,6 +194,8 @@ class StatisticsOfStoreTest {
         ArrivalStatus.OK,
         Optional.empty(),
         false,
+        Membership.NONE,
+        Caller.UNKNOWN,
         at(1));
   }
 

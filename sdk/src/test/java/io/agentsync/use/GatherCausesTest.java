@@ -499,6 +499,7 @@ class GatherCausesTest {
             .tellingCauses(
                 "g",
                 found -> told.add(found.toCause()),
+                _ -> {},
                 () -> outcomeOf(lead().from("w1", "w2", "w3").waitForLost())));
     assertThat(told.take().agents()).containsExactly("w1", "w2");
 

@@ -213,6 +213,7 @@ class NoFalseAlarmsTest {
                     .tellingCauses(
                         job + "p",
                         found -> alarm("waiting agent", found.toCause()),
+                        _ -> {},
                         () -> writer.at(job + "p").meetAsync().join())),
         (critic, own) -> {
           Thread.sleep(2_000 + own.nextInt(2_000));

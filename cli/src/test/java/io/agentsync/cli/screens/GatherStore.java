@@ -7,6 +7,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.GatherRecord.Task;
 import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.journal.Engines;
@@ -74,12 +75,12 @@ final class GatherStore {
   }
 
   GatherStore collect(String lead) {
-    records.add(new Collect(op(), 1, lead, at()));
+    records.add(new Collect(op(), 1, lead, Optional.empty(), at()));
     return this;
   }
 
   private GatherStore start(String worker) {
-    records.add(new Start(op(), worker, at()));
+    records.add(new Start(op(), worker, Optional.empty(), false, Task.UNKNOWN, at()));
     return this;
   }
 

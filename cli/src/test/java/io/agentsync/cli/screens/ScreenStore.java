@@ -8,8 +8,10 @@ import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.Profile;
+import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.ExpectedSpec;
+import io.agentsync.internal.syncpoint.Membership;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -191,6 +193,8 @@ final class ScreenStore {
               ArrivalStatus.OK,
               Optional.empty(),
               agent.equals("tester"), // blocked in another process, as under exec
+              Membership.NONE,
+              Caller.UNKNOWN,
               at(ago - records.size())));
     }
     try (Journal journal = store.create(Space.of("syncpoints").journal(id))) {

@@ -61,7 +61,7 @@ class DistantCauseTest {
     try (JournalStore far = TestServer.open(store.link.through(store.location))) {
       Wait wait =
           Wait.of(point, new SyncPointReader(far).read(point).orElseThrow().state().open().get());
-      WaitExplainer explainer = new WaitExplainer(far, SystemTime.INSTANCE);
+      WaitExplainer explainer = new WaitExplainer(far, SystemTime.INSTANCE, (_, _) -> false);
       long before = store.link.roundTrips();
 
       Answer answer =

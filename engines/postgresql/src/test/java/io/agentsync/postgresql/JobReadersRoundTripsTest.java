@@ -127,7 +127,7 @@ class JobReadersRoundTripsTest {
               .state()
               .newest()
               .orElseThrow();
-      WaitExplainer explainer = new WaitExplainer(combined, SystemTime.INSTANCE);
+      WaitExplainer explainer = new WaitExplainer(combined, SystemTime.INSTANCE, (_, _) -> false);
       List<Wait> waits = IntStream.range(0, JOBS).mapToObj(i -> Wait.of(review(i), open)).toList();
       try {
         assertThat(inFewRoundTrips(() -> answers(explainer, waits)))

@@ -9,6 +9,7 @@ import io.agentsync.Gathering;
 import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
+import io.agentsync.internal.syncpoint.InputChanges;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Engines;
@@ -109,7 +110,19 @@ public interface GatherContract extends StoreOfTest {
       GatherPlan plan =
           new GatherPlan(workers, workers.size(), Optional.empty(), Duration.ofDays(3650));
       try (Journal journal = store.open(name).orElseThrow()) {
-        Lead lead = new Lead("by-hand", "lead", Optional.of(other.id()), plan, streams, true, now);
+        Lead lead =
+            new Lead(
+                "by-hand",
+                "lead",
+                Optional.of(other.id()),
+                plan,
+                streams,
+                true,
+                false,
+                Optional.empty(),
+                InputChanges.NONE,
+                false,
+                now);
         journal.append(List.of(SyncRecordCodec.encode(lead)));
       }
       // As a waiting lead does. A notifier that polls checks only the watched spaces.

@@ -87,7 +87,7 @@ class WaitAmongJobsTest {
                 .read(review)
                 .flatMap(it -> it.state().newest())
                 .orElseThrow());
-    WaitExplainer explainer = new WaitExplainer(combined, SystemTime.INSTANCE);
+    WaitExplainer explainer = new WaitExplainer(combined, SystemTime.INSTANCE, (_, _) -> false);
     Instant end = Instant.now().plusSeconds(3_600);
     try {
       assertListings(

@@ -121,12 +121,8 @@ public final class WaitExplainer {
     }
   }
 
-  public WaitExplainer(JournalStore source, TimeSource time) {
-    this(source, time, (scope, agent) -> false);
-  }
-
   /**
-   * Creates an instance that also knows this process's agents.
+   * Creates an instance that knows this process's agents.
    *
    * @param created tests whether this process has created an agent for the store
    */

@@ -98,15 +98,6 @@ public final class StoreHandle implements OngoingWork.Owner {
   @SuppressWarnings("UnusedVariable")
   private volatile @Nullable Object outcomesOfRun;
 
-  /** Creates a handle that has no session yet, and whose agents are sampled. */
-  public StoreHandle(
-      JournalStore store,
-      TimeSource time,
-      Duration shutdownGrace,
-      Optional<? extends BiConsumer<String, SyncResult>> results) {
-    this(store, time, shutdownGrace, results, true);
-  }
-
   /**
    * Creates a handle that has no session yet.
    *

@@ -43,11 +43,6 @@ public sealed interface GatherRecord extends SyncRecord
       String op, String agent, Optional<String> supervisor, boolean inJob, Task task, Moment at)
       implements GatherRecord {
 
-    /** Creates the start of a worker that delivers by itself. */
-    public Start(String op, String agent, Moment at) {
-      this(op, agent, Optional.empty(), false, Task.UNKNOWN, at);
-    }
-
     @Override
     public void applyTo(SyncPoint point) {
       point.gatherOpenedBy(this).ifPresent(gather -> gather.start(this));
@@ -150,32 +145,20 @@ public sealed interface GatherRecord extends SyncRecord
       Moment at)
       implements GatherRecord {
 
-    /** Creates the record of a lead outside {@code resume}. */
-    public Lead(
-        String op,
-        String agent,
-        Optional<String> session,
-        GatherPlan plan,
-        boolean streams,
-        boolean stays,
-        Moment at) {
+    /** Creates the record of a lead that says nothing about how it waits. */
+    public Lead(String op, String agent, Optional<String> session, GatherPlan plan, Moment at) {
       this(
           op,
           agent,
           session,
           plan,
-          streams,
-          stays,
+          false,
+          false,
           false,
           Optional.empty(),
           InputChanges.NONE,
           false,
           at);
-    }
-
-    /** Creates the record of a lead that says nothing about how it waits. */
-    public Lead(String op, String agent, Optional<String> session, GatherPlan plan, Moment at) {
-      this(op, agent, session, plan, false, false, at);
     }
 
     @Override
@@ -247,11 +230,6 @@ public sealed interface GatherRecord extends SyncRecord
    */
   record Collect(String op, long attempt, String agent, Optional<RunMark> run, Moment at)
       implements GatherRecord {
-
-    /** Creates the record of a lead outside {@code resume}. */
-    public Collect(String op, long attempt, String agent, Moment at) {
-      this(op, attempt, agent, Optional.empty(), at);
-    }
 
     @Override
     public void applyTo(SyncPoint point) {
@@ -329,16 +307,6 @@ public sealed interface GatherRecord extends SyncRecord
       boolean keepsAccepted() {
         return this != REQUESTED && this != RESUMED && this != RETRIED;
       }
-    }
-
-    public Reopen(
-        String op,
-        long attempt,
-        Optional<String> after,
-        String actor,
-        Set<String> dropped,
-        Moment at) {
-      this(op, attempt, after, actor, dropped, Why.REQUESTED, at);
     }
 
     @Override

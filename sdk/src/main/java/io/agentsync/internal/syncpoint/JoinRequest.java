@@ -36,35 +36,6 @@ public record JoinRequest(
     Membership membership,
     Caller caller) {
 
-  /** Creates the request of a plain call. */
-  public JoinRequest(
-      String syncId,
-      String store,
-      String agent,
-      Optional<String> session,
-      Lookback lookback,
-      Optional<Spec> view,
-      Optional<Duration> timeout,
-      Optional<Integer> atLeast,
-      ArrivalStatus status,
-      Optional<StoredPayload> payload,
-      boolean blocking) {
-    this(
-        syncId,
-        store,
-        agent,
-        session,
-        lookback,
-        view,
-        timeout,
-        atLeast,
-        status,
-        payload,
-        blocking,
-        Membership.NONE,
-        Caller.UNKNOWN);
-  }
-
   /** Returns whether a generation with that spec suits the caller. */
   boolean fits(Spec spec) {
     return spec.required().contains(agent)

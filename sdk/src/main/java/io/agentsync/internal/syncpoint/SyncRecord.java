@@ -172,35 +172,6 @@ public sealed interface SyncRecord
           caller);
     }
 
-    /** Creates the arrival of a plain call. */
-    public Arrive(
-        String op,
-        long generation,
-        String agent,
-        Optional<String> session,
-        ExpectedSpec view,
-        Optional<Duration> timeout,
-        Optional<Integer> atLeast,
-        ArrivalStatus status,
-        Optional<StoredPayload> payload,
-        boolean blocking,
-        Moment at) {
-      this(
-          op,
-          generation,
-          agent,
-          session,
-          view,
-          timeout,
-          atLeast,
-          status,
-          payload,
-          blocking,
-          Membership.NONE,
-          Caller.UNKNOWN,
-          at);
-    }
-
     /** Returns this arrival of a member with what is known only when it is appended (SP-27). */
     public Arrive with(boolean leaves, Optional<Duration> dropAfter) {
       Membership more = membership.with(leaves, dropAfter);

@@ -18,6 +18,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.GatherRecord.Task;
 import io.agentsync.internal.syncpoint.InputChanges;
 import io.agentsync.internal.syncpoint.OriginRecord.MadeFrom;
 import io.agentsync.internal.syncpoint.ResultLimits;
@@ -80,7 +81,7 @@ class GatherRecordCodecTest {
   static Stream<GatherRecord> records() {
     Object payload = Map.of("topics", List.of("a \"b\"\n", true));
     return Stream.of(
-        new Start("o", "w", AT),
+        new Start("o", "w", Optional.empty(), false, Task.UNKNOWN, AT),
         new MadeFrom("o", "w", ORIGIN, AT),
         new MadeFrom("o", "w", Origin.of(new CommandWork(0, 1, 2, List.of())), AT),
         new Deliver("o", "w", SyncRecordCodec.payload("w", payload), 29, Optional.empty(), AT),
@@ -103,8 +104,8 @@ class GatherRecordCodecTest {
         new Lose("o", 1, "w", Optional.of("s"), "it died", AT),
         new Lose("o", 1, "w", Optional.empty(), "it died", AT),
         new Evidence("o", "w", Optional.of(CauseFacts.of(CauseKind.DIED, Set.of("w"))), AT),
-        new Collect("o", 1, "lead", AT),
-        new Collect("o", 2, "lead", AT),
+        new Collect("o", 1, "lead", Optional.empty(), AT),
+        new Collect("o", 2, "lead", Optional.empty(), AT),
         new Lose("o", 3, "w", Optional.empty(), "it died", AT),
         new Start(
             "o",
@@ -143,8 +144,9 @@ class GatherRecordCodecTest {
         new Inputs("o", 1, "lead", new InputChanges(List.of(1, 0), Map.of()), AT),
         new Inputs("o", 2, "lead", new InputChanges(List.of(), Map.of("a", "\"é\"", "b", "")), AT),
         new GiveUp("o", "w", "d", AT),
-        new Reopen("o", 2, Optional.of("d"), "operator", Set.of(), AT),
-        new Reopen("o", 2, Optional.empty(), "operator", Set.of("a", "b"), AT),
+        new Reopen("o", 2, Optional.of("d"), "operator", Set.of(), Reopen.Why.REQUESTED, AT),
+        new Reopen(
+            "o", 2, Optional.empty(), "operator", Set.of("a", "b"), Reopen.Why.REQUESTED, AT),
         new Deliver(
             "o",
             "w",

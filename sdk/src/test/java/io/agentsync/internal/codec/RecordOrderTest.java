@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.GatherRecord.Task;
 import io.agentsync.model.Domain;
 import io.agentsync.model.Moment;
 import io.agentsync.testing.TestSize;
@@ -73,9 +74,13 @@ class RecordOrderTest {
   void aDomainThatBeginsLikeTheLastOneIsReadInOnePassToo() throws Exception {
     for (Optional<String> namespace : List.of(Optional.<String>empty(), Optional.of("402"))) {
       Moment at = new Moment(Instant.EPOCH, Optional.of(new Domain("other", namespace)), 1);
-      PlainLineReader in = new PlainLineReader(SyncRecordCodec.encode(new Start("o", "w", at)));
+      PlainLineReader in =
+          new PlainLineReader(
+              SyncRecordCodec.encode(
+                  new Start("o", "w", Optional.empty(), false, Task.UNKNOWN, at)));
 
-      assertThat(SyncRecordCodec.read(in)).isEqualTo(new Start("o", "w", at));
+      assertThat(SyncRecordCodec.read(in))
+          .isEqualTo(new Start("o", "w", Optional.empty(), false, Task.UNKNOWN, at));
       assertThat(in.isAtEnd()).isTrue();
     }
   }

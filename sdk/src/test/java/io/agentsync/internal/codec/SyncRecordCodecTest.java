@@ -3,8 +3,10 @@ package io.agentsync.internal.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.ExpectedSpec;
+import io.agentsync.internal.syncpoint.Membership;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
@@ -104,6 +106,8 @@ class SyncRecordCodecTest {
             ArrivalStatus.FAILED,
             SyncRecordCodec.payload("a", Map.of("list", List.of(1, 2.5, true, "é"))),
             true,
+            Membership.NONE,
+            Caller.UNKNOWN,
             AT),
         new Lost("o", 1, "n", Set.of("a"), "a is lost: its process is gone", Optional.empty(), AT),
         new Excuse("o", 1, "n", "b", "ops", Optional.of("ill"), AT),
@@ -213,6 +217,8 @@ class SyncRecordCodecTest {
         ArrivalStatus.OK,
         Optional.empty(),
         false,
+        Membership.NONE,
+        Caller.UNKNOWN,
         AT);
   }
 }

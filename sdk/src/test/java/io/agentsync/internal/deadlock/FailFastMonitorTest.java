@@ -2,10 +2,12 @@ package io.agentsync.internal.deadlock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.ExpectedSpec;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.Membership;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
@@ -162,6 +164,8 @@ class FailFastMonitorTest {
             ArrivalStatus.OK,
             Optional.empty(),
             false,
+            Membership.NONE,
+            Caller.UNKNOWN,
             TestWaits.at(0)));
   }
 }

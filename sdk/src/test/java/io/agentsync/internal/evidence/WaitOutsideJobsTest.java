@@ -90,7 +90,8 @@ class WaitOutsideJobsTest {
                 .read(POINT)
                 .flatMap(it -> it.state().newest())
                 .orElseThrow());
-    WaitExplainer explainer = new WaitExplainer(new CombinedStore(watched()), SystemTime.INSTANCE);
+    WaitExplainer explainer =
+        new WaitExplainer(new CombinedStore(watched()), SystemTime.INSTANCE, (_, _) -> false);
     try {
       return explainer
           .askAboutEnd(wait, Instant.now().plusSeconds(600), Duration.ZERO)

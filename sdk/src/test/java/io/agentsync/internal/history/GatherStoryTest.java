@@ -12,6 +12,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Evidence;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.GatherRecord.Task;
 import io.agentsync.internal.syncpoint.JournalTranscript;
 import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.internal.syncpoint.SyncRecord;
@@ -41,7 +42,7 @@ class GatherStoryTest {
     WorkerFailure failure = WorkerFailure.reported("no data");
     assertThat(
             story(
-                new Start("s", "w3", AT),
+                new Start("s", "w3", Optional.empty(), false, Task.UNKNOWN, AT),
                 result("d1", "w1"),
                 lead("l", "w1", "w2", "w3"),
                 result("d2", "w9"),
@@ -50,7 +51,7 @@ class GatherStoryTest {
                 new Evidence(
                     "e", "w3", Optional.of(CauseFacts.of(CauseKind.DIED, Set.of("w3"))), AT),
                 new Lose("x", 1, "w3", Optional.of("s"), "its process has died", AT),
-                new Collect("c", 1, "lead", AT),
+                new Collect("c", 1, "lead", Optional.empty(), AT),
                 result("d4", "w3")))
         .containsExactly(
             "start w3: started its work",
@@ -99,7 +100,7 @@ class GatherStoryTest {
 
   @Test
   void aGatherWithoutALeadMissesNoWorker() {
-    assertThat(story(new Start("s", "w1", AT)))
+    assertThat(story(new Start("s", "w1", Optional.empty(), false, Task.UNKNOWN, AT)))
         .endsWith("open -: still open, no lead has come yet");
   }
 

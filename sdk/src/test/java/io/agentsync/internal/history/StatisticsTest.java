@@ -2,8 +2,10 @@ package io.agentsync.internal.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.ExpectedSpec;
+import io.agentsync.internal.syncpoint.Membership;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
@@ -194,6 +196,8 @@ class StatisticsTest {
             ArrivalStatus.OK,
             Optional.empty(),
             false,
+            Membership.NONE,
+            Caller.UNKNOWN,
             at(0)));
 
     assertThat(count().in(SyncState.COMPLETED)).isEqualTo(1);
@@ -228,6 +232,8 @@ class StatisticsTest {
             ArrivalStatus.OK,
             Optional.empty(),
             false,
+            Membership.NONE,
+            Caller.UNKNOWN,
             at(seconds)));
     return op;
   }

@@ -25,7 +25,7 @@ class ClosingDuringOutageTest {
     try (TestRegistry registry = new TestRegistry(store.scripted(), new ManualTime())) {
       Profile profile = new Profile("role", Set.of(), Map.of());
       StoreHandle owner =
-          new StoreHandle(store.plain(), new ManualTime(), Duration.ZERO, Optional.empty());
+          new StoreHandle(store.plain(), new ManualTime(), Duration.ZERO, Optional.empty(), true);
       for (int i = 0; i < agents; i++) {
         AgentLease.takeAll(registry.agents, work, owner, Map.of("agent-" + i, any -> profile));
       }

@@ -25,7 +25,7 @@ class ExpiryDuringRegistrationTest {
   @Test
   void r02_anAgentFollowsTheOthersIntoTheNewSession() {
     StoreHandle handle =
-        new StoreHandle(replacingSessions(), time, Duration.ZERO, Optional.empty());
+        new StoreHandle(replacingSessions(), time, Duration.ZERO, Optional.empty(), true);
     try {
       RegisteredAgents agents = handle.session().agents();
       store.after(

@@ -144,7 +144,8 @@ final class FinishedJobsMain {
             Engines.open(store, Durability.PROCESS),
             SystemTime.INSTANCE,
             Duration.ZERO,
-            Optional.empty());
+            Optional.empty(),
+            true);
     SyncPointWorkers workers = handle.session().workers;
     for (int pauses = 0;
         pauses < 600 && (!workers.all().isEmpty() || hasStageThreads());

@@ -297,7 +297,8 @@ final class OldServiceMain {
             Engines.open(sync.location(), Durability.PROCESS),
             SystemTime.INSTANCE,
             Duration.ZERO,
-            Optional.empty());
+            Optional.empty(),
+            true);
     // A service does this every 20 seconds.
     handle.session().workers.sweep();
     // The outcomes outside runs have to stay, or a reused ID would pass early (SP-3).

@@ -290,7 +290,7 @@ class RegistrationTest {
         AgentLease.takeAll(
                 one.agents,
                 new OngoingWork(Ticker.SYSTEM, new DropWatch(_ -> 0)),
-                new StoreHandle(store.plain(), time, Duration.ZERO, Optional.empty()),
+                new StoreHandle(store.plain(), time, Duration.ZERO, Optional.empty(), true),
                 Map.of("a", any -> PROFILE))
             .get(0);
     other.agents.updates().deregister(AgentJournals.of("a"));

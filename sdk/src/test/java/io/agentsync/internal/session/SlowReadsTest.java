@@ -56,8 +56,9 @@ class SlowReadsTest {
           Ticker.SYSTEM,
           time.now(),
           new SessionLimits(1 << 20, 16 << 20, 1 << 20, LONG),
-          new WaitExplainer(new ScriptedStore().plain(), time));
-  private final StoreHandle owner = new StoreHandle(plain, time, Duration.ZERO, Optional.empty());
+          new WaitExplainer(new ScriptedStore().plain(), time, (_, _) -> false));
+  private final StoreHandle owner =
+      new StoreHandle(plain, time, Duration.ZERO, Optional.empty(), true);
   private final TestProcess other = new TestProcess("other", plain, time);
 
   SlowReadsTest() {

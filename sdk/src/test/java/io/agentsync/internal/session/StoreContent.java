@@ -3,8 +3,10 @@ package io.agentsync.internal.session;
 import io.agentsync.internal.codec.DamagedRecordException;
 import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.codec.UnknownFormatException;
+import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.ExpectedSpec;
+import io.agentsync.internal.syncpoint.Membership;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
@@ -53,6 +55,8 @@ public record StoreContent(JournalStore store) {
         ArrivalStatus.OK,
         Optional.empty(),
         false,
+        Membership.NONE,
+        Caller.UNKNOWN,
         at);
   }
 
@@ -69,6 +73,8 @@ public record StoreContent(JournalStore store) {
         ArrivalStatus.OK,
         Optional.empty(),
         false,
+        Membership.NONE,
+        Caller.UNKNOWN,
         at);
   }
 

@@ -44,7 +44,12 @@ class StoreSessionTest {
     AtomicLong nanos = new AtomicLong();
     StoreSession session =
         new StoreSession(
-            memory, time, nanos::get, time.now(), limits, new WaitExplainer(memory, time));
+            memory,
+            time,
+            nanos::get,
+            time.now(),
+            limits,
+            new WaitExplainer(memory, time, (_, _) -> false));
     session.notifications.start(() -> true);
     try {
       session.run(TestProcess.POINT, new IsOpenOperation());
@@ -67,7 +72,7 @@ class StoreSessionTest {
       StoreSession session = StoreSession.open(store, time, time.now());
       session.close();
 
-      StoreHandle owner = new StoreHandle(store, time, Duration.ZERO, Optional.empty());
+      StoreHandle owner = new StoreHandle(store, time, Duration.ZERO, Optional.empty(), true);
       SyncFuture late =
           session.join(owner, TestProcess.POINT, "a", Optional.of(both), SyncOptions.none());
       assertThat(late.get(10, TimeUnit.SECONDS).outcome()).isEqualTo(SyncOutcome.WITHDRAWN);
@@ -84,7 +89,7 @@ class StoreSessionTest {
     ExecutorService threads = Executors.newCachedThreadPool();
     try (JournalStore store = Engines.open("memory://" + UUID.randomUUID(), Durability.PROCESS)) {
       StoreSession session = StoreSession.open(store, time, time.now());
-      StoreHandle owner = new StoreHandle(store, time, Duration.ZERO, Optional.empty());
+      StoreHandle owner = new StoreHandle(store, time, Duration.ZERO, Optional.empty(), true);
       List<Future<SyncResult>> calls = new ArrayList<>();
       for (String agent : agents) {
         calls.add(

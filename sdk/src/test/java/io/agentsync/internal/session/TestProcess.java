@@ -6,10 +6,12 @@ import io.agentsync.internal.session.context.SessionLimits;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.session.worker.PendingOperation;
 import io.agentsync.internal.session.worker.SyncPointWorker;
+import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.DeclareOperation;
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
 import io.agentsync.internal.syncpoint.JoinRequest;
+import io.agentsync.internal.syncpoint.Membership;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.RepairOperation;
 import io.agentsync.internal.syncpoint.Spec;
@@ -68,7 +70,7 @@ public final class TestProcess {
     this.session = session;
     // Causes are looked for in an empty store, so that no other thread meets the faults of a test.
     JournalStore empty = Engines.open("memory://unexplained", Durability.PROCESS);
-    this.explainer = new WaitExplainer(empty, time);
+    this.explainer = new WaitExplainer(empty, time, (_, _) -> false);
     SessionLimits usual = SessionLimits.standard();
     SessionLimits limits =
         new SessionLimits(
@@ -199,7 +201,7 @@ public final class TestProcess {
   /** Returns the future of an agent that has not arrived yet. */
   public SyncFuture future(String agent, String... others) {
     StoreHandle owner =
-        new StoreHandle(real.context.store(), real.time(), Duration.ZERO, Optional.empty());
+        new StoreHandle(real.context.store(), real.time(), Duration.ZERO, Optional.empty(), true);
     return real.newFuture(
         worker,
         owner,
@@ -264,7 +266,9 @@ public final class TestProcess {
         least,
         ArrivalStatus.OK,
         payload,
-        false);
+        false,
+        Membership.NONE,
+        Caller.UNKNOWN);
   }
 
   private RecordingSink<SyncResult> enqueue(JoinRequest request) {

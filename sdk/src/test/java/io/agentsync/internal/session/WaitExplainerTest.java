@@ -41,7 +41,8 @@ class WaitExplainerTest {
                   ? OptionalLong.of(1)
                   : Proxy.getInvocationHandler(store.scripted()).invoke(self, method, arguments));
 
-  private final WaitExplainer explainer = new WaitExplainer(seeminglyQuiet, SystemTime.INSTANCE);
+  private final WaitExplainer explainer =
+      new WaitExplainer(seeminglyQuiet, SystemTime.INSTANCE, (_, _) -> false);
 
   @AfterEach
   void close() {

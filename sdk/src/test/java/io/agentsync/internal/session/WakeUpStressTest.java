@@ -55,7 +55,7 @@ class WakeUpStressTest {
   private final JournalStore store =
       withoutPolling(Engines.open("memory://" + UUID.randomUUID(), Durability.PROCESS));
   private final StoreHandle owner =
-      new StoreHandle(store, SystemTime.INSTANCE, Duration.ZERO, Optional.empty());
+      new StoreHandle(store, SystemTime.INSTANCE, Duration.ZERO, Optional.empty(), true);
   private final List<StoreSession> processes =
       Stream.generate(
               () -> StoreSession.open(store, SystemTime.INSTANCE, SystemTime.INSTANCE.now()))

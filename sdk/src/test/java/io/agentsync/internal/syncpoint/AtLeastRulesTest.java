@@ -202,7 +202,9 @@ class AtLeastRulesTest {
         least,
         ArrivalStatus.OK,
         Optional.empty(),
-        false);
+        false,
+        Membership.NONE,
+        Caller.UNKNOWN);
   }
 
   private void lost(String... agents) {

@@ -221,6 +221,8 @@ class CompletionRulesTest {
             status,
             payload,
             false,
+            Membership.NONE,
+            Caller.UNKNOWN,
             records.tick()));
   }
 

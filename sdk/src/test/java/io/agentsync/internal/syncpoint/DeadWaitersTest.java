@@ -235,6 +235,8 @@ class DeadWaitersTest {
             ArrivalStatus.OK,
             Optional.empty(),
             session.isPresent(),
+            Membership.NONE,
+            Caller.UNKNOWN,
             journal.tick());
     journal.add(arrival);
     return arrival;

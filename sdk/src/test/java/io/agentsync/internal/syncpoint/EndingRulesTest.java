@@ -227,6 +227,8 @@ class EndingRulesTest {
             ArrivalStatus.OK,
             Optional.empty(),
             false,
+            Membership.NONE,
+            Caller.UNKNOWN,
             elsewhere(seconds)));
   }
 

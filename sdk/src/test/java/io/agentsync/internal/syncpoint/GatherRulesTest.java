@@ -15,6 +15,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.GatherRecord.Task;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
@@ -244,7 +245,7 @@ class GatherRulesTest {
     point.accept(failure("b"));
     expect(2);
 
-    point.accept(new Collect(op(), 1, "b", at(1)));
+    point.accept(new Collect(op(), 1, "b", Optional.empty(), at(1)));
 
     assertThat(gather().queries().collected()).isFalse();
   }
@@ -286,10 +287,10 @@ class GatherRulesTest {
     deliver("b", 1);
     expect(2);
 
-    point.accept(new Collect(op(), 1, "a", at(1)));
+    point.accept(new Collect(op(), 1, "a", Optional.empty(), at(1)));
     assertThat(gather().queries().collected()).isFalse();
 
-    point.accept(new Collect(op(), 1, "b", at(1)));
+    point.accept(new Collect(op(), 1, "b", Optional.empty(), at(1)));
     assertThat(gather().queries().collected()).isTrue();
   }
 
@@ -379,7 +380,8 @@ class GatherRulesTest {
     lead(Optional.empty(), "a");
     Deliver failure = failure("a");
     point.accept(failure);
-    point.accept(new Reopen(op(), 2, Optional.empty(), "operator", Set.of(), at(2)));
+    point.accept(
+        new Reopen(op(), 2, Optional.empty(), "operator", Set.of(), Reopen.Why.REQUESTED, at(2)));
     point.accept(failure);
 
     assertThat(gather().queries().failures()).isEmpty();
@@ -398,7 +400,7 @@ class GatherRulesTest {
   }
 
   private String start(String worker) {
-    Start start = new Start(op(), worker, at(0));
+    Start start = new Start(op(), worker, Optional.empty(), false, Task.UNKNOWN, at(0));
     point.accept(start);
     return start.op();
   }

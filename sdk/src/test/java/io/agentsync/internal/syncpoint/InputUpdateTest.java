@@ -162,7 +162,7 @@ class InputUpdateTest {
   private List<String> orderAfterALeadWithoutOne(List<String> workers) throws Exception {
     deliver(FEW);
     run(lead(FEW, Map.of()));
-    point.accept(new Reopen("r", 2, Optional.empty(), "me", Set.of(), now));
+    point.accept(new Reopen("r", 2, Optional.empty(), "me", Set.of(), Reopen.Why.REQUESTED, now));
     point.accept(new Lead("l", "lead", Optional.empty(), plan(workers), now));
     return gather().inputOrder();
   }

@@ -65,6 +65,8 @@ class NothingAfterTheEndTest {
                 ArrivalStatus.OK,
                 Optional.empty(),
                 false,
+                Membership.NONE,
+                Caller.UNKNOWN,
                 records.tick());
         case WITHDRAW -> new Withdraw("k-withdraw", 1, "a1", "b1", "b", records.tick());
         case TIMEOUT ->

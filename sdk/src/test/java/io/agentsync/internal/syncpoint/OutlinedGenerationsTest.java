@@ -102,6 +102,8 @@ class OutlinedGenerationsTest {
         Optional.empty(),
         ArrivalStatus.OK,
         Optional.empty(),
-        false);
+        false,
+        Membership.NONE,
+        Caller.UNKNOWN);
   }
 }

@@ -177,6 +177,8 @@ class ReplayRuleTest {
             ArrivalStatus.OK,
             Optional.empty(),
             session.isPresent(),
+            Membership.NONE,
+            Caller.UNKNOWN,
             at(second)));
   }
 

@@ -84,7 +84,15 @@ class ResultLimitsTest {
   }
 
   private void reopen(Set<String> dropped) {
-    point.accept(new Reopen("op" + ++ops, 2, Optional.of(newest().lastOp()), "me", dropped, NOW));
+    point.accept(
+        new Reopen(
+            "op" + ++ops,
+            2,
+            Optional.of(newest().lastOp()),
+            "me",
+            dropped,
+            Reopen.Why.REQUESTED,
+            NOW));
   }
 
   private Status deliver(int worker, int size) {

@@ -188,7 +188,9 @@ class RunRulesTest {
         Optional.empty(),
         ArrivalStatus.OK,
         Optional.empty(),
-        false);
+        false,
+        Membership.NONE,
+        Caller.UNKNOWN);
   }
 
   /** Returns the next step; reads a generation again if the call asks for it. */

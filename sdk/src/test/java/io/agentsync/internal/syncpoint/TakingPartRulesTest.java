@@ -159,6 +159,8 @@ class TakingPartRulesTest {
             ArrivalStatus.OK,
             Optional.empty(),
             false,
+            Membership.NONE,
+            Caller.UNKNOWN,
             ELSEWHERE));
     records.arriveLike("a1", 1, "a", "b1");
 

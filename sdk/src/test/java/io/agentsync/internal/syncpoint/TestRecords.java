@@ -127,6 +127,8 @@ final class TestRecords {
         ArrivalStatus.OK,
         Optional.empty(),
         false,
+        Membership.NONE,
+        Caller.UNKNOWN,
         tick());
   }
 
@@ -143,7 +145,9 @@ final class TestRecords {
         Optional.empty(),
         ArrivalStatus.OK,
         Optional.empty(),
-        false);
+        false,
+        Membership.NONE,
+        Caller.UNKNOWN);
   }
 
   static Arrive arrival(Step<SyncResult> step) {

@@ -59,7 +59,8 @@ record NewsWait(StoreAdmin admin, TimeSource time, Duration progressInterval) {
     try {
       return admin
           .scriptWaits()
-          .tellingCauses(awaited.syncId(), wake, () -> poll(awaited, news, maxWait, progress));
+          .tellingCauses(
+              awaited.syncId(), wake, _ -> {}, () -> poll(awaited, news, maxWait, progress));
     } finally {
       synchronized (waiting) {
         waiting.clear();

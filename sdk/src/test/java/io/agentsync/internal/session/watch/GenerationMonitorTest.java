@@ -12,9 +12,11 @@ import io.agentsync.internal.session.agents.Takeovers;
 import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.internal.session.context.SessionLimits;
 import io.agentsync.internal.session.context.Ticker;
+import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.ExpectedSpec;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.Membership;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
@@ -54,7 +56,7 @@ class GenerationMonitorTest {
           new AgentLives(store, time, Ticker.SYSTEM),
           scanner,
           null,
-          new WaitExplainer(store, time),
+          new WaitExplainer(store, time, (_, _) -> false),
           new CauseListeners(),
           () -> 1,
           agent -> {});
@@ -175,6 +177,8 @@ class GenerationMonitorTest {
             ArrivalStatus.OK,
             Optional.empty(),
             true,
+            Membership.NONE,
+            Caller.UNKNOWN,
             time.now());
     try (Journal journal = store.create(TestProcess.POINT.space().journal(point))) {
       journal.append(List.of(SyncRecordCodec.encode(Head.FIRST), SyncRecordCodec.encode(call)));

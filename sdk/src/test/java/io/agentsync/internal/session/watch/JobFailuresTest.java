@@ -16,6 +16,7 @@ import io.agentsync.internal.session.StoreContent;
 import io.agentsync.internal.session.TestRegistry;
 import io.agentsync.internal.session.context.OperationIds;
 import io.agentsync.internal.session.context.Ticker;
+import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.EndRules;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
@@ -24,6 +25,8 @@ import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.InputChanges;
+import io.agentsync.internal.syncpoint.Membership;
 import io.agentsync.internal.syncpoint.StoredFailure;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
@@ -193,6 +196,8 @@ class JobFailuresTest {
             ArrivalStatus.FAILED,
             ok.payload(),
             false,
+            Membership.NONE,
+            Caller.UNKNOWN,
             ok.at()));
   }
 
@@ -207,14 +212,36 @@ class JobFailuresTest {
             0,
             Optional.of(StoredFailure.of(WorkerFailure.reported("boom"))),
             time.now()));
-    write(GATHER, new Reopen(ids.next(), 2, Optional.empty(), "operator", Set.of(), time.now()));
+    write(
+        GATHER,
+        new Reopen(
+            ids.next(),
+            2,
+            Optional.empty(),
+            "operator",
+            Set.of(),
+            Reopen.Why.REQUESTED,
+            time.now()));
   }
 
   private Gather lead() {
     GatherPlan plan =
         new GatherPlan(Set.of("b"), 1, Optional.empty(), Duration.ofHours(1), EndRules.USUAL);
     return (Gather)
-        write(GATHER, new Lead(ids.next(), "a", Optional.empty(), plan, false, true, time.now()))
+        write(
+                GATHER,
+                new Lead(
+                    ids.next(),
+                    "a",
+                    Optional.empty(),
+                    plan,
+                    false,
+                    true,
+                    false,
+                    Optional.empty(),
+                    InputChanges.NONE,
+                    false,
+                    time.now()))
             .open()
             .orElseThrow();
   }

@@ -1,6 +1,7 @@
 package io.agentsync.internal.syncpoint.explorer;
 
 import io.agentsync.internal.codec.SyncRecordCodec;
+import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.Deadline;
 import io.agentsync.internal.syncpoint.Generation;
@@ -8,6 +9,7 @@ import io.agentsync.internal.syncpoint.JoinOperation;
 import io.agentsync.internal.syncpoint.JoinOperation.AwaitOutcome;
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
 import io.agentsync.internal.syncpoint.JoinRequest;
+import io.agentsync.internal.syncpoint.Membership;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.RepairOperation;
 import io.agentsync.internal.syncpoint.SinceAgentBegan;
@@ -165,7 +167,9 @@ record DeadWaiterWorld(
             has(Option.AT_LEAST_TWO) ? Optional.of(2) : Optional.empty(),
             ArrivalStatus.OK,
             SyncRecordCodec.payload(agent, name),
-            !lasts);
+            !lasts,
+            Membership.NONE,
+            Caller.UNKNOWN);
     return new DeadWaiterProcess(name, began, new FindGeneration(request));
   }
 

@@ -307,7 +307,7 @@ record JobWorld(
       return new Lose(it.op(), newest.number(), it.agent(), it.start(), it.reason(), NOW);
     }
     if (record instanceof Collect it && hazards.contains(Hazard.COLLECT_NAMES_NO_ATTEMPT)) {
-      return new Collect(it.op(), newest.number(), it.agent(), NOW);
+      return new Collect(it.op(), newest.number(), it.agent(), Optional.empty(), NOW);
     }
     if (record instanceof Deliver it && hazards.contains(Hazard.NO_RESULT_IS_OPTIONAL)) {
       return new Deliver(it.op(), it.agent(), it.payload(), it.bytes(), it.failure(), NOW);

@@ -1,10 +1,12 @@
 package io.agentsync.internal.syncpoint.explorer;
 
+import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.DeclareOperation;
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
 import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.internal.syncpoint.Lookback;
+import io.agentsync.internal.syncpoint.Membership;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.RepairOperation;
 import io.agentsync.internal.syncpoint.Spec;
@@ -117,7 +119,9 @@ record Part(String name, Kind kind, Set<String> view, int times, Optional<Intege
         least,
         ArrivalStatus.OK,
         Optional.empty(),
-        false);
+        false,
+        Membership.NONE,
+        Caller.UNKNOWN);
   }
 
   private static Spec spec(Set<String> agents) {

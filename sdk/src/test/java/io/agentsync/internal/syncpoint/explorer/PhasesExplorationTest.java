@@ -2,10 +2,12 @@ package io.agentsync.internal.syncpoint.explorer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
 import io.agentsync.internal.syncpoint.JoinRequest;
+import io.agentsync.internal.syncpoint.Membership;
 import io.agentsync.internal.syncpoint.NamedRound;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.Operation.Step;
@@ -253,7 +255,9 @@ class PhasesExplorationTest {
             Optional.empty(),
             ArrivalStatus.OK,
             Optional.empty(),
-            true);
+            true,
+            Membership.NONE,
+            Caller.UNKNOWN);
     return new Calling(at, new FindGeneration(request), null);
   }
 

@@ -92,7 +92,14 @@ record TrimWorld(JobWorld job, Stage stage, int read) {
         result("a"),
         lead("first", "old", "a"),
         new Collect("first.collect", 1, "lead", Optional.of(new RunMark(FIRST, true)), NOW),
-        new Reopen("second.reopen", 2, Optional.empty(), JobInvariants.RESUMING, Set.of(), NOW),
+        new Reopen(
+            "second.reopen",
+            2,
+            Optional.empty(),
+            JobInvariants.RESUMING,
+            Set.of(),
+            Reopen.Why.REQUESTED,
+            NOW),
         lead("second", "a"),
         new Collect("second.collect", 2, "lead", Optional.of(new RunMark(SECOND, true)), NOW));
   }

@@ -1,11 +1,13 @@
 package io.agentsync.internal.syncpoint.explorer;
 
 import io.agentsync.internal.syncpoint.AfterGeneration;
+import io.agentsync.internal.syncpoint.Caller;
 import io.agentsync.internal.syncpoint.EndedGeneration;
 import io.agentsync.internal.syncpoint.ExpectedSpec;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.internal.syncpoint.Lookback;
+import io.agentsync.internal.syncpoint.Membership;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -183,6 +185,8 @@ enum Variant {
         ArrivalStatus.OK,
         Optional.empty(),
         false,
+        Membership.NONE,
+        Caller.UNKNOWN,
         arrive.at());
   }
 }
