@@ -95,6 +95,25 @@ class SourcesTest {
   }
 
   @Test
+  void theMapOfSyncpointNamesExactlyItsClasses() throws IOException {
+    Path map =
+        Page.ROOT.resolve("sdk/src/main/java/io/agentsync/internal/syncpoint/package-info.java");
+    Set<String> named =
+        Pattern.compile("\\{@code\\s[\\s*]*([A-Z]\\w+)}")
+            .matcher(Files.readString(map))
+            .results()
+            .map(it -> it.group(1))
+            .collect(Collectors.toSet());
+
+    assertThat(named)
+        .containsExactlyInAnyOrderElementsOf(
+            sources("sdk").stream()
+                .filter(it -> it.startsWith(map.getParent()) && !it.equals(map))
+                .map(SourcesTest::className)
+                .toList());
+  }
+
+  @Test
   void onlyTheMachinePackageKnowsTheOperatingSystem() throws IOException {
     Pattern knowledge = Pattern.compile("(?<![\\w.])/(proc|sys)\\b|\\bos\\.name\\b");
     // The benchmark runs only on Linux, and the test kit simulates other Linux machines.

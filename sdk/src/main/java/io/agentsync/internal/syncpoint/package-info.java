@@ -17,48 +17,80 @@
  * every interleaving of several processes. Rule numbers such as J-7 refer to {@code
  * docs/internals/rules.md} and the pages that it lists.
  *
- * <p>A {@code Gather} is one attempt. The attempts of a gather share their results through {@code
- * Attempts}, so reading a journal costs no more than its size.
+ * <p>The features share one package because their classes refer to each other. Barriers and gathers
+ * are the two kinds of the sealed {@code Generation}, their records are one sealed type, and {@code
+ * SyncPoint} applies them all. A phase is part of a barrier's state, and a job's marks are part of
+ * a gather's. Each class is listed under its feature below.
  *
- * <p>The classes by topic:
+ * <h2>Every wait</h2>
+ *
+ * <p>Start at {@code SyncPoint}.
  *
  * <ul>
- *   <li><b>Records:</b> {@code SyncRecord}, {@code GatherRecord}, {@code JobRecord}, {@code
- *       JournalTranscript}.
- *   <li><b>The state of a journal:</b> {@code SyncPoint}, {@code Generation}, {@code
- *       KeptGenerations}.
- *   <li><b>Deadlines and ends:</b> {@code Deadline}, {@code Deadlines}, {@code DeadlineClock},
- *       {@code End}, {@code CauseFacts}.
- *   <li><b>Barriers and their arrivals:</b> {@code Barrier}, {@code Spec}, {@code ExpectedSpec},
- *       {@code CompletionRule}, {@code Claims}, {@code Caller}, {@code BlockedTime}, {@code
- *       FailedCall}, {@code GivenUpWaits}, {@code WithdrawalReason}.
- *   <li><b>Arriving and leaving:</b> {@code Operation}, {@code JoinOperation}, {@code JoinRequest},
- *       {@code ArriveOperation}, {@code RefusedArrival}, {@code LeaveOperation}, {@code
- *       WithdrawOperation}.
- *   <li><b>Declaring, observing and repairing:</b> {@code DeclareOperation}, {@code
- *       WatchOperation}, {@code IsOpenOperation}, {@code MissedOperation}, {@code RepairOperation}.
- *   <li><b>Which generation a call is for:</b> {@code Lookback}, {@code AfterGeneration}, {@code
- *       NamedRound}, {@code SinceAgentBegan}, {@code UnlessRestarted}.
- *   <li><b>Outcomes for late or restarted calls:</b> {@code OldOutcomes}, {@code EndedGeneration},
- *       {@code RemovedGenerations}, {@code Replays}.
- *   <li><b>What callers get:</b> {@code SyncResults}, {@code SyncStatuses}, {@code GatherSnapshot}.
- *   <li><b>Phases:</b> {@code Membership}, {@code PhaseCall}, {@code PhaseAttempt}, {@code
- *       PhaseState}, {@code PhaseCount}, {@code SavedRound}.
- *   <li><b>One attempt of a gather:</b> {@code Gather}, {@code GatherQueries}, {@code GatherPlan},
- *       {@code EndRules}, {@code GatherTally}, {@code Leads}, {@code Workers}, {@code
+ *   <li>Records and state: {@code SyncRecord}, {@code JournalTranscript}, {@code Generation},
+ *       {@code KeptGenerations}, {@code Claims}, {@code Caller}, {@code BlockedTime}, {@code
+ *       NameSets}.
+ *   <li>Deadlines and ends: {@code Deadline}, {@code Deadlines}, {@code DeadlineClock}, {@code
+ *       TimeoutOwner}, {@code End}, {@code CauseFacts}.
+ *   <li>Observing and repairing: {@code Operation}, {@code WatchOperation}, {@code
+ *       IsOpenOperation}, {@code RepairOperation}.
+ *   <li>Outcomes, also for late calls: {@code SyncResults}, {@code SyncStatuses}, {@code
+ *       OldOutcomes}, {@code EndedGeneration}, {@code RemovedGenerations}.
+ * </ul>
+ *
+ * <h2>Barriers</h2>
+ *
+ * <p>Start at {@code Barrier}, and then read {@code JoinOperation}.
+ *
+ * <ul>
+ *   <li>Who is required: {@code Spec}, {@code ExpectedSpec}, {@code CompletionRule}, {@code
+ *       DeclareOperation}.
+ *   <li>Arriving: {@code JoinRequest}, {@code ArriveOperation}, {@code RefusedArrival}, {@code
+ *       MissedOperation}.
+ *   <li>Leaving: {@code LeaveOperation}, {@code WithdrawOperation}, {@code WithdrawalReason},
+ *       {@code FailedCall}, {@code GivenUpWaits}, {@code DeadWaiters}.
+ *   <li>Which generation a call is for: {@code Lookback}, {@code AfterGeneration}, {@code
+ *       NamedRound}, {@code SinceAgentBegan}, {@code UnlessRestarted}, {@code Replays}.
+ * </ul>
+ *
+ * <h2>Long-lived teams</h2>
+ *
+ * <p>Start at {@code PhaseAttempt}, which connects the generations of one round.
+ *
+ * <ul>
+ *   <li>Phases: {@code Membership}, {@code PhaseCall}, {@code PhaseState}, {@code PhaseCount},
+ *       {@code SavedRound}.
+ *   <li>Guests: {@code PhaseGuests}, {@code GuestList}, {@code GuestOperation}, {@code Lineups}.
+ * </ul>
+ *
+ * <h2>Gathers</h2>
+ *
+ * <p>Start at {@code Gather}, which is one attempt, and then read {@code LeadOperation} and {@code
+ * DeliverOperation}.
+ *
+ * <ul>
+ *   <li>State: {@code GatherRecord}, {@code GatherQueries}, {@code GatherSnapshot}, {@code
+ *       GatherPlan}, {@code EndRules}, {@code GatherTally}, {@code Leads}, {@code Workers}, {@code
  *       LastDelivery}, {@code LateWork}.
- *   <li><b>Workers' results and their limits:</b> {@code GatherResults}, {@code Success}, {@code
- *       FirstResult}, {@code StoredFailure}, {@code ResultReference}, {@code ResultLimits}, {@code
- *       ResultRoom}.
- *   <li><b>Operations on a gather:</b> {@code GatherOperation}, {@code LeadOperation}, {@code
- *       DeliverOperation}, {@code EvidenceOperation}, {@code DiscardOperation}.
- *   <li><b>Further attempts:</b> {@code ReopenOperation}, {@code Attempts}, {@code CarriedResults},
- *       {@code RerunMarks}.
- *   <li><b>Fan-outs and their inputs:</b> {@code FanOutStages}, {@code KnownInputs}, {@code
- *       InputChanges}, {@code InputUpdate}.
- *   <li><b>Canceling and dismissing a job's waits:</b> {@code CancelOperation}, {@code
+ *   <li>Results and their limits: {@code GatherResults}, {@code Success}, {@code FirstResult},
+ *       {@code StoredFailure}, {@code ResultReference}, {@code ResultLimits}, {@code ResultRoom}.
+ *   <li>Other operations: {@code GatherOperation}, {@code EvidenceOperation}, {@code
+ *       DiscardOperation}.
+ * </ul>
+ *
+ * <h2>Jobs</h2>
+ *
+ * <p>Start at {@code Attempts}, through which the attempts of a gather share their results, so that
+ * reading a journal costs no more than its size.
+ *
+ * <ul>
+ *   <li>Running again: {@code ReopenOperation}, {@code CarriedResults}, {@code RerunMarks}, {@code
+ *       ReplayRule}, {@code RecordedReplays}.
+ *   <li>Inputs and origins: {@code FanOutStages}, {@code KnownInputs}, {@code InputChanges}, {@code
+ *       InputUpdate}, {@code Origins}, {@code OriginRecord}, {@code OriginOperations}.
+ *   <li>Canceling and dismissing: {@code JobRecord}, {@code CancelOperation}, {@code
  *       CanceledCalls}, {@code DismissOperation}, {@code Dismissal}.
- *   <li><b>Trimming a job:</b> {@code RunMark}, {@code RunSpan}, {@code OutdatedAttempts}, {@code
+ *   <li>Trimming: {@code RunMark}, {@code RunSpan}, {@code OutdatedAttempts}, {@code
  *       TrimmedGather}.
  * </ul>
  */
