@@ -64,7 +64,8 @@ import picocli.CommandLine.Option;
 
         Otherwise, they show how generations ended, whom the agents waited for and where, and which
         workers fail most, with their most common errors. A gather that only met its minimum counts
-        as PARTIAL, not as a success. Names are shown without their job or run, and agents are
+        as PARTIAL, not as a success, and so does a phase that dropped a guest. For a team with
+        guests, details that do not fit on one screen need -v. Names are shown without their job or run, and agents are
         grouped by role if there are too many to name. -v adds the causes of all failures as JSON
         names them, the journals and the durability of the store.
 

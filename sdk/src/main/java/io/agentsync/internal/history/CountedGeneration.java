@@ -4,6 +4,7 @@ import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.PhaseAttempt;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Straggler;
 import io.agentsync.model.SyncOutcome;
@@ -29,6 +30,7 @@ import java.util.TreeMap;
  * @param waited the time from the first arrival to the end
  * @param openSince the first arrival, if agents are still waiting
  * @param partial whether it is a gather that has met only its minimum
+ * @param dropped the guests that it has dropped
  * @param participants whether each agent that it has required or seen is a worker
  * @param keptOpen see {@link io.agentsync.model.report.StageRun#keptOpen}
  */
@@ -42,6 +44,7 @@ public record CountedGeneration(
     Optional<Instant> openSince,
     Optional<Straggler> straggler,
     boolean partial,
+    Set<String> dropped,
     Map<String, Boolean> participants,
     List<AgentFigures.Task> tasks,
     Optional<FanOutStage> stage,
@@ -75,6 +78,7 @@ public record CountedGeneration(
         end.filter(it -> it.outcome() == SyncOutcome.COMPLETED)
             .flatMap(any -> generation.straggler()),
         partial,
+        generation.asPhase().map(PhaseAttempt::dropped).orElse(Set.of()),
         participants(generation),
         tasks,
         stage,
@@ -93,6 +97,7 @@ public record CountedGeneration(
         openSince,
         straggler,
         partial,
+        dropped,
         participants,
         tasks,
         stage,

@@ -53,6 +53,7 @@ public final class Statistics {
   private final List<AgentFigures.Task> tasks = new ArrayList<>();
   private final Map<ScopedName, WaitHistory.Count> byWait = new HashMap<>();
   private final List<StageRun> runs = new ArrayList<>();
+  private final List<WaitHistory.Drop> drops = new ArrayList<>();
   private long partial;
   private Optional<Instant> since = Optional.empty();
 
@@ -74,6 +75,9 @@ public final class Statistics {
               generation.tasks(),
               generation.keptOpen()));
       partial += generation.partial() ? 1 : 0;
+      if (!generation.dropped().isEmpty()) {
+        drops.add(new WaitHistory.Drop(generation.dropped(), generation.ended().orElseThrow()));
+      }
       byState.merge(generation.state(), 1L, Long::sum);
       generation.outcome().ifPresent(it -> byOutcome.merge(it, 1L, Long::sum));
       since =
@@ -105,6 +109,10 @@ public final class Statistics {
   /** Returns the number of gathers that have only met their minimum. */
   public long partial() {
     return partial;
+  }
+
+  public List<WaitHistory.Drop> drops() {
+    return List.copyOf(drops);
   }
 
   public Map<ScopedName, WaitHistory.Count> byWait() {

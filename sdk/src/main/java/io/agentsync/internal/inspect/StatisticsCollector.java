@@ -217,6 +217,7 @@ public final class StatisticsCollector {
         statistics.with(Standing.CANCELED),
         statistics.with(Standing.ABANDONED),
         statistics.partial(),
+        statistics.drops(),
         statistics.agents(),
         statistics.byWait(),
         List.copyOf(failed),

@@ -203,6 +203,18 @@ public final class PhaseAttempt {
     return guests.named();
   }
 
+  /** Returns the guests without which it has completed, except those that had left cleanly. */
+  public Set<String> dropped() {
+    if (guests().isEmpty() || !barrier.completed()) {
+      return Set.of();
+    }
+    Set<String> dropped = new TreeSet<>(NameSets.without(guests(), barrier.arrived()));
+    barrier.excuses().stream()
+        .filter(it -> Excused.DEPARTURES.contains(it.reason().orElse("")))
+        .forEach(it -> dropped.remove(it.agent()));
+    return dropped;
+  }
+
   boolean isPhase() {
     return before.isPhase();
   }

@@ -46,7 +46,14 @@ public record PhaseState(
       long first, Moment since, Instant until, boolean timedOut, List<Excused> excused) {}
 
   /** An excuse, which holds until the round completes. */
-  public record Excused(String agent, String actor, Optional<String> reason) {}
+  public record Excused(String agent, String actor, Optional<String> reason) {
+    // These reasons are stored, and tell a guest that has left cleanly from one that was dropped.
+    public static final String NOT_REGISTERED = "the guest is not registered";
+    public static final String ENDED = "the guest has finished or was stopped";
+    public static final String OUT = "the guest had stopped waiting to join";
+
+    static final Set<String> DEPARTURES = Set.of(NOT_REGISTERED, ENDED, OUT);
+  }
 
   public PhaseState {
     members = Names.sorted(members);

@@ -30,12 +30,16 @@ public record WaitHistory(
     long canceled,
     long abandoned,
     long partial,
+    List<Drop> drops,
     AgentFigures agents,
     Map<ScopedName, Count> byWait,
     List<Failed> failures,
     WaitCosts costs,
     Members members,
     List<Timed> timeline) {
+
+  /** A phase that has completed without some guests, which had not left (SP-27). */
+  public record Drop(Set<String> guests, Instant at) {}
 
   /** A number of generations, and how many of them have failed. */
   public record Count(long all, long failed) {

@@ -1,5 +1,6 @@
 package io.agentsync.cli.render.stats;
 
+import io.agentsync.cli.render.stats.StatsReport.Detail;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.PlainLine;
 import io.agentsync.cli.text.Table;
@@ -13,19 +14,24 @@ import io.agentsync.model.WaitTimes;
 import io.agentsync.model.report.ChargedWait;
 import io.agentsync.model.report.ChargedWait.Close;
 import io.agentsync.model.report.WaitHistory;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Statistics of generations: counts, wait times, and where the time has gone. */
 record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String, Long> calledOff) {
+
+  private static final int MOST_GUESTS = 5;
 
   static GenerationNumbers of(WaitHistory history) {
     Map<String, Long> calledOff = new LinkedHashMap<>();
@@ -48,6 +54,7 @@ record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String
       Optional<Instant> waitingSince,
       Duration openCost,
       boolean namesPeriod,
+      Detail detail,
       boolean verbose) {
     List<String> lines = new ArrayList<>(counts().lines(style, "READY"));
     if (!calledOff.isEmpty()) {
@@ -66,14 +73,18 @@ record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String
                             TimeText.exact(waits.median()),
                             TimeText.exact(waits.p95()),
                             TimeText.exact(waits.longest())))));
+    AgentLabels labels = AgentLabels.of(history, roles);
+    WaitedFor costs = new WaitedFor(history.costs());
+    if (detail == Detail.SUMMARY) {
+      lines.addAll(costs.costliest(labels, openCost, style));
+      return lines;
+    }
     if (namesPeriod && history.since().isPresent()) {
       String ago = TimeText.ago(history.since().get(), now);
       lines.add(style.plain("Period: since the oldest recorded wait, " + ago));
     }
     waitingSince.ifPresent(
         since -> lines.add(style.plain("Longest current wait: " + TimeText.since(since, now))));
-    AgentLabels labels = AgentLabels.of(history, roles);
-    WaitedFor costs = new WaitedFor(history.costs());
     lines.addAll(costs.costliest(labels, openCost, style));
     lines.addAll(costs.syncPoints(style));
     lines.addAll(workers().lines(style, labels));
@@ -85,6 +96,9 @@ record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String
     if (history.costs().chainsCut()) {
       lines.addAll(style.wrap(style.plain(StatsReport.CHAINS_CUT)));
     }
+    if (detail == Detail.WITHOUT_LONG_WAITS) {
+      return lines;
+    }
     List<ChargedWait> longest = history.costs().longest();
     lines.addAll(new LongWaits(longest).lines(labels, now, style));
     long listed = longest.stream().filter(it -> it.heading().close() == Close.FAILED).count();
@@ -93,6 +107,28 @@ record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String
       lines.addAll(new FailureCosts(history.failures()).lines(style, verbose));
     }
     return lines;
+  }
+
+  /** Names the guests that have been dropped, the most frequent first. */
+  List<String> drops(Instant now, TextStyle style) {
+    Map<String, Integer> counts = new TreeMap<>(NameOrder.BY_VALUE);
+    Instant latest = Instant.MIN;
+    for (WaitHistory.Drop drop : history.drops()) {
+      drop.guests().forEach(it -> counts.merge(it, 1, Integer::sum));
+      latest = drop.at().isAfter(latest) ? drop.at() : latest;
+    }
+    if (counts.isEmpty()) {
+      return List.of();
+    }
+    List<String> each =
+        counts.entrySet().stream()
+            .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+            .map(
+                it -> it.getKey() + (it.getValue() == 1 ? " once" : " " + it.getValue() + " times"))
+            .toList();
+    String words =
+        "%s (latest %s)".formatted(Phrases.first(each, MOST_GUESTS), TimeText.ago(latest, now));
+    return style.wrap(style.paint(Tone.WAITING, "Dropped: ") + style.plain(words));
   }
 
   List<String> plain() {
@@ -157,20 +193,21 @@ record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String
     return new WorkerNumbers(history.agents().tasks());
   }
 
-  /** For people, a partial gather is neither completed nor a success. */
+  /** For people, a partial gather or a phase with a drop is neither completed nor a success. */
   private Table counts() {
     Table table =
         new Table("GENERATIONS", "READY", "SYNCING", "COMPLETED", "PARTIAL", "ERROR", "SUCCESS");
-    if (history.partial() == 0) {
+    long partial = history.partial() + history.drops().size();
+    if (partial == 0) {
       table.hide("PARTIAL");
     }
-    long whole = numbers.in(SyncState.COMPLETED) - history.partial();
+    long whole = numbers.in(SyncState.COMPLETED) - partial;
     return table.row(
         Table.cell(Tone.STRONG, Long.toString(numbers.total())),
         number(numbers.in(SyncState.READY), Tone.PLAIN),
         number(numbers.in(SyncState.SYNCING), Tone.WAITING),
         number(whole, Tone.GOOD),
-        number(history.partial(), Tone.WAITING),
+        number(partial, Tone.WAITING),
         number(numbers.in(SyncState.ERROR), Tone.BAD),
         Table.cell(shareOfEnded(whole).map(GenerationNumbers::percent).orElse("-")));
   }

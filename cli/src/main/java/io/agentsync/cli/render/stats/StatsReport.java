@@ -76,8 +76,33 @@ public record StatsReport(
     return Optional.of(report).filter(any -> checked);
   }
 
+  /** Leaves room on a screen of 24 lines for the next step, and for the prompt. */
+  private static final int SCREEN = 22;
+
+  /** How much the table shows, from the most to the least. */
+  enum Detail {
+    ALL,
+    WITHOUT_LONG_WAITS,
+    SUMMARY
+  }
+
+  /** Each guest adds rows, so the table of a pool leaves out details until it fits on a screen. */
   @Override
-  public List<String> table(TextStyle ofTerminal) {
+  public List<String> table(TextStyle style) {
+    boolean isPool =
+        !generations.drops().isEmpty()
+            || agents.agents().stream().anyMatch(it -> it.guest().isPresent());
+    List<String> lines = List.of();
+    for (Detail detail : Detail.values()) {
+      lines = table(style, detail);
+      if (lines.size() <= SCREEN || !isPool || verbose || checked) {
+        break;
+      }
+    }
+    return lines;
+  }
+
+  private List<String> table(TextStyle ofTerminal, Detail detail) {
     // A current problem may be older than the period.
     TextStyle style = ofTerminal.naming(generations.agents().names().and(points));
     CurrentProblems current = current();
@@ -88,14 +113,19 @@ public record StatsReport(
     lines.addAll(
         paragraphs(
             List.of(
-                opening, figures(style), checked ? List.of(current.verdict(style)) : List.of())));
+                opening,
+                figures(style, detail),
+                checked ? List.of(current.verdict(style)) : List.of())));
+    if (detail != Detail.ALL) {
+      lines.addAll(style.wrap(style.paint(Tone.MUTED, "Use -v to see more about the waits.")));
+    }
     return lines;
   }
 
   /** Returns the statistics that follow a list of the sync points and their causes. */
   List<String> afterList(TextStyle ofTerminal) {
     TextStyle style = ofTerminal.naming(generations.agents().names());
-    return paragraphs(List.of(current().besidesWaits(style), figures(style)));
+    return paragraphs(List.of(current().besidesWaits(style), figures(style, Detail.ALL)));
   }
 
   private CurrentProblems current() {
@@ -106,10 +136,11 @@ public record StatsReport(
     return !jobs.isEmpty() && JobNumbers.appliesTo(generations);
   }
 
-  private List<String> figures(TextStyle style) {
+  private List<String> figures(TextStyle style, Detail detail) {
     List<String> dead =
         new ArrayList<>(
             DeadAgents.lines(new ShownAgents(agents.agents(), progress, gathers()), now, style));
+    dead.addAll(GenerationNumbers.of(generations).drops(now, style));
     dead.addAll(new MemberCrashes(crashes).lines(now, style));
     List<String> lines = new ArrayList<>();
     period.ifPresent(it ->
@@ -129,11 +160,11 @@ public record StatsReport(
       }
     }
     return !ofJobs || verbose || !problems.isEmpty()
-        ? paragraphs(List.of(lines, allFigures(ofJobs ? List.of() : dead, style)))
+        ? paragraphs(List.of(lines, allFigures(ofJobs ? List.of() : dead, style, detail)))
         : lines;
   }
 
-  private List<String> allFigures(List<String> dead, TextStyle style) {
+  private List<String> allFigures(List<String> dead, TextStyle style, Detail detail) {
     List<String> ofAgents = new ArrayList<>(new AgentNumbers(agents).lines(style));
     ofAgents.addAll(dead);
     return paragraphs(
@@ -146,6 +177,7 @@ public record StatsReport(
                     waitingSince(),
                     current().highestCostAt(gathers()),
                     period.isEmpty(),
+                    detail,
                     verbose),
             ofAgents,
             gathers().isEmpty() ? List.of() : style.wrap(style.plain(gatherCounts())),

@@ -203,14 +203,14 @@ final class GuestMonitor {
   private Optional<String> reasonIfGone(
       String guest, @Nullable Biography life, int restarts, List<String> phases) {
     if (life == null) {
-      return Optional.of("the guest is not registered");
+      return Optional.of(Excused.NOT_REGISTERED);
     }
     if (life.ending().isClean()) {
-      return Optional.of("the guest has finished or was stopped");
+      return Optional.of(Excused.ENDED);
     }
     GuestPlace place = life.registration().flatMap(Registration::guestPlace).orElse(null);
     if (place != null && place.standing() == TeamStanding.OUT && place.phases().equals(phases)) {
-      return Optional.of("the guest had stopped waiting to join");
+      return Optional.of(Excused.OUT);
     }
     boolean isRunning = life.ending() instanceof Ending.Running;
     if (restarts + (isRunning ? 0 : 1) > 1) {
