@@ -4,13 +4,13 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.render.BusyStore;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.ShownAgents;
-import io.agentsync.cli.render.TeamLines;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Durations;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.AgentTrouble;
+import io.agentsync.model.report.GuestEnds;
 import io.agentsync.model.report.HeldUpAgents;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.StoreReport;
@@ -173,7 +173,7 @@ record RegistryAdvice(Invocation call, ProgressMark progress, Optional<StoreRepo
   }
 
   private void onDropped(List<AgentEntry> guests) {
-    print("The team has dropped %s. %s".formatted(names(guests), TeamLines.AFTER_DROP));
+    print("The team has dropped %s. %s".formatted(names(guests), GuestEnds.AFTER_DROP));
   }
 
   private void onGuests(List<AgentEntry> guests) {

@@ -139,7 +139,7 @@ final class NewProblems {
           problem.run(), message, Optional.empty(), problem.agents(), ids, "", news.keys());
     }
     Optional<CauseKind> kind =
-        problem.isStuck() || problem.isQuiet()
+        problem.isStuck() || problem.isQuiet() || problem.isOfGuest()
             ? Optional.of(CauseKind.SILENT)
             : problem
                 .trouble()

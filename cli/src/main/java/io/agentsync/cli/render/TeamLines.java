@@ -30,10 +30,6 @@ public final class TeamLines {
   /** What every output says of a team that is not {@linkplain Team#running running}. */
   public static final String NOT_RUNNING = "no member is running";
 
-  /** What every output advises about guests that have ended, and were dropped. */
-  public static final String AFTER_DROP =
-      "No team is waiting for a dropped guest. Restart it if you still need it. Otherwise, do nothing: the warning ends after an hour.";
-
   private static final int MOST_TEAMS = 3;
   private static final int MOST_NAMES = 4;
 

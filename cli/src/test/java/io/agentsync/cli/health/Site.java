@@ -165,6 +165,7 @@ final class Site implements AutoCloseable {
       case "reports" -> agent(name).report(argument);
       case "progresses" -> progressing.add(name);
       case "asks" -> ask(name);
+      case "hangs" -> hang(name, argument.equals("for-good"));
       case "deadlocks" -> deadlock(name);
       default -> throw new IllegalArgumentException(action);
     }
@@ -212,6 +213,23 @@ final class Site implements AutoCloseable {
     }
   }
 
+  /**
+   * Lets the team drop a guest that does not finish its phase. A waiting member would do that after
+   * its limit, in as many steps of the clock as that has seconds.
+   */
+  private void hang(String guest, boolean ignoresInterrupt) throws Exception {
+    SiteAgent hung = agent(guest);
+    hung.hang(ignoresInterrupt);
+    running.remove(guest);
+    agent(TEAM.getFirst()).arrive();
+    settle();
+    String job = scope.isJob() ? " --job " + scope.id() : "";
+    play("sync-diag excuse " + hung.phases().current() + " " + guest + job);
+    work();
+    hung.noticeDrop(ignoresInterrupt);
+    running.put(guest, hung);
+  }
+
   /** Writes the record that the hook of a coding agent would. */
   private void ask(String name) throws IOException {
     append(name, "status", "\"status\":\"ACTIVE\",\"needs\":\"an approval\"");
@@ -246,7 +264,9 @@ final class Site implements AutoCloseable {
     List<String> waiting = waiting();
     // List the guests first, because the arrivals may admit further ones.
     List<String> members = new ArrayList<>(TEAM);
-    running.keySet().stream().filter(it -> agent(it).isGuest()).forEach(members::add);
+    running.keySet().stream()
+        .filter(it -> agent(it).isGuest() && !agent(it).isStuck())
+        .forEach(members::add);
     members.stream().filter(it -> !waiting.contains(it)).forEach(it -> agent(it).arrive());
     SituationMaker.until(
         "the phase has completed",
@@ -274,14 +294,18 @@ final class Site implements AutoCloseable {
               .orElseGet(SyncPoint::new);
       GuestList guestList = last.phaseState().guestList();
       JournalName first = SyncSpaces.syncPoints(scope).journal(phases.getFirst());
+      long begun =
+          new SyncPointReader(files).read(first).map(it -> it.state().completed()).orElse(0L);
+      // In the middle of a round, the list may name a guest that has gone since.
+      boolean isAdmitted = guestList.guests().contains(applicant) && begun <= last.completed();
       boolean isInFirstLineup =
-          new SyncPointReader(files).read(first).filter(it -> it.state().completed() > 0).isEmpty()
+          begun == 0
               && PhaseMarks.firstLineup(files, first)
                   .filter(it -> it.guests().contains(applicant))
                   .isPresent();
       return InternalAccess.admin(view).reports().agents().agents().stream()
               .anyMatch(it -> it.name().id().equals(applicant) && it.application().isPresent())
-          && !guestList.guests().contains(applicant)
+          && !isAdmitted
           && !isInFirstLineup
           && (last.newest().isEmpty() || guestList.applicants().contains(applicant));
     }

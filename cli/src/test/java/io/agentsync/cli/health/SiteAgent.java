@@ -8,6 +8,7 @@ import io.agentsync.SynchronizedAgent;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.cli.runner.CommandRegistration;
 import io.agentsync.cli.runner.StopSignal;
+import io.agentsync.cli.testing.SituationMaker;
 import io.agentsync.cli.testing.SwitchedEngine;
 import io.agentsync.internal.command.CommandFailure;
 import io.agentsync.model.AgentStatus;
@@ -76,6 +77,8 @@ final class SiteAgent {
   private volatile @Nullable Exception unexpected;
   private volatile boolean hasStarted;
   private volatile boolean ending;
+  private volatile boolean stuck;
+  private volatile boolean wasInterrupted;
   private BiConsumer<String, Duration> announce = (action, expected) -> {};
   private Consumer<String> report = action -> {};
 
@@ -217,12 +220,24 @@ final class SiteAgent {
   private void followOrders() throws Exception {
     unfinished.decrementAndGet();
     hasStarted = true;
-    for (Order next = orders.take(); next != RETURN; next = orders.take()) {
+    for (Order next = nextOrder(); next != RETURN; next = nextOrder()) {
       next.run();
       if (isGuest() && !phases().members().contains(name)) {
         return;
       }
       unfinished.decrementAndGet();
+    }
+  }
+
+  private Order nextOrder() throws InterruptedException {
+    try {
+      return orders.take();
+    } catch (InterruptedException e) {
+      if (!stuck || wasInterrupted) {
+        throw e;
+      }
+      wasInterrupted = true;
+      return nextOrder();
     }
   }
 
@@ -253,6 +268,25 @@ final class SiteAgent {
     if (!result.success()) {
       throw new SyncFailedException(result);
     }
+  }
+
+  /** Ends a dropped guest as its next call would, or lets it learn of the drop and stay. */
+  void noticeDrop(boolean stays) throws Exception {
+    if (stays) {
+      SituationMaker.until("the guest is told of its drop", () -> wasInterrupted);
+    } else {
+      order(this::advance);
+      thread.join();
+    }
+  }
+
+  boolean isStuck() {
+    return stuck;
+  }
+
+  void hang(boolean ignoresInterrupt) {
+    stuck = ignoresInterrupt;
+    ending = true;
   }
 
   void announce(Duration expected) {

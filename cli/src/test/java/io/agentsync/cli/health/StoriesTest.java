@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -44,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>{@link Mailbox} has the rules for mails. Stories of a second kind are about a scheduled job
  * that fails now and then, and {@link JobMailbox} has their rules. Those of a third kind are about
- * guests, and {@link GuestStory} has theirs.
+ * guests, and {@link GuestStory} and {@link SupervisedGuestStory} have theirs.
  *
  * <p>The first failing story is shrunk, and printed as a situation for {@code
  * health-situations.txt}. To repeat one story, pass its seed, and {@code -Dagentsync.stories=1}.
@@ -78,6 +79,31 @@ class StoriesTest {
         this::violationWithGuests,
         (seed, found) ->
             new AssertionError("\n= the story of seed " + seed + ": " + found.getMessage(), found));
+  }
+
+  @Test
+  void hungGuestsAreRestartedByASupervisor() throws Exception {
+    playAll(
+        (STORIES + 14) / 15,
+        seed -> violation(seed, SupervisedGuestStory::playHangs),
+        (seed, found) ->
+            new AssertionError("\n= the story of seed " + seed + ": " + found.getMessage(), found));
+  }
+
+  @Test
+  void aHealthyWeekWithGuestsRaisesNoAlarm() {
+    assertThat(violation(TestSize.SEED, SupervisedGuestStory::playHealthyWeek)).isEmpty();
+  }
+
+  private Optional<Violation> violation(long seed, ThrowingConsumer<SupervisedGuestStory> play) {
+    SupervisedGuestStory story = null;
+    try {
+      story = new SupervisedGuestStory(seed, Files.createTempDirectory(directory, ""));
+      play.accept(story);
+      return Optional.empty();
+    } catch (Throwable e) {
+      return Optional.of(asViolation(new AssertionError("\n%s\n\n%s".formatted(story, e), e)));
+    }
   }
 
   private Optional<Violation> violationWithGuests(long seed) {

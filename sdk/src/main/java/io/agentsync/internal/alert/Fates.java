@@ -67,6 +67,11 @@ final class Fates {
       each.ids().forEach(id -> muted.add(ProblemKey.subjectOf(each, id)));
       each.culprits().forEach(it -> muted.add(ProblemKey.of(Kind.AGENT, it.name())));
     }
+    // The outage of a guest lasts until it completes a round, however far apart its drops are.
+    check.report().problems().stream()
+        .filter(
+            it -> it.type() == HealthProblem.Type.DROPPED_GUEST && !recovered.contains(it.run()))
+        .forEach(it -> brokenAgents.add(it.scopedName()));
     check.report().teams().forEach(it -> teams.put(new ScopedName(it.phase(), it.scope()), it));
     check.report().roster().agents().stream()
         .filter(it -> !it.stopped())
@@ -102,11 +107,9 @@ final class Fates {
       // An exception deregisters an agent, but its job or run still knows it.
       agents.add(there);
     }
-    // A dropped guest that has stopped counting has not come back, so it gets no all-clear.
-    boolean isDropped = agent.type() == HealthProblem.Type.DROPPED_GUEST;
     if (!recovered.contains(agent.worksIn())
-        && (agent.concern() != Concern.NONE || besideFailedWait || isDropped)) {
-      brokenAgents.add(agent.concern() == Concern.UNHEALTHY || isDropped ? agent.name() : there);
+        && (agent.concern() != Concern.NONE || besideFailedWait)) {
+      brokenAgents.add(agent.concern() == Concern.UNHEALTHY ? agent.name() : there);
     }
   }
 

@@ -186,7 +186,7 @@ final class OpenAlarms {
       }
     }
     mergeOldest();
-    allClears.removeIf(it -> !it.subject().getsAllClear());
+    allClears.removeIf(it -> it.subject().isDrop() && !it.resolved());
     allClears.sort(Comparator.comparing(AllClear::text));
     return allClears;
   }

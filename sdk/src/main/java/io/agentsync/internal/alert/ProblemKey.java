@@ -35,9 +35,9 @@ public record ProblemKey(Kind kind, ScopedName name, String detail) {
 
   private static final String DROP = "dropped";
 
-  /** Returns false for a dropped guest, which is reported once, and leaves nothing to be fixed. */
-  boolean getsAllClear() {
-    return kind != Kind.AGENT || !detail.equals(DROP);
+  /** Returns whether it is a drop, which needs no all-clear if the guest never comes back. */
+  boolean isDrop() {
+    return kind == Kind.AGENT && detail.equals(DROP);
   }
 
   public static ProblemKey of(Kind kind, ScopedName name) {

@@ -279,7 +279,10 @@ public final class Tracker {
   }
 
   private static Present presence(HealthProblem problem, Culprit agent) {
-    return new Present(problem.severity(), Symptoms.of(agent), agent.downSince());
+    // A drop follows from a hang or a crash, so it is not another form of the problem.
+    return problem.type() == HealthProblem.Type.DROPPED_GUEST
+        ? presence(problem)
+        : new Present(problem.severity(), Symptoms.of(agent), agent.downSince());
   }
 
   private static Stream<ProblemKey> culprits(HealthProblem problem) {

@@ -5,6 +5,7 @@ import io.agentsync.internal.registry.WaitsFor;
 import io.agentsync.internal.thread.StagePool;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.ThreadEvidence.State;
+import io.agentsync.model.text.Frames;
 import io.agentsync.model.text.FreeText;
 import java.util.List;
 import java.util.Map;
@@ -14,9 +15,6 @@ import java.util.regex.Pattern;
 
 /** Turns the dump of a thread into evidence: what it is waiting for, and where. */
 final class StackReader {
-
-  /** Enough to show how a library call blocks, and few enough to keep a sample small. */
-  private static final int MOST_FRAMES = 16;
 
   private static final String NATIVE = "(Native Method)";
 
@@ -83,7 +81,7 @@ final class StackReader {
         state(dump, inLibrary, mayBeComputing),
         streamIn(inLibrary).or(() -> call(inLibrary, own.isPresent()).map(StackReader::method)),
         own.map(frame -> method(frame) + position(frame)),
-        stack.stream().limit(MOST_FRAMES).map(StackReader::qualified).toList(),
+        stack.stream().limit(Frames.MOST).map(StackReader::qualified).toList(),
         dump.lockOwners().stream().limit(MOST_OWNERS).map(StackReader::shorten).toList(),
         KnownCode.POOL.isIn(stack) && !StagePool.owns(dump.name())
             ? Optional.of(poolOf(shorten(dump.name())))

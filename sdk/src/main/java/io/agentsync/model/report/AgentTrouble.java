@@ -4,9 +4,7 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.text.ErrorSummary;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -82,41 +80,6 @@ public record AgentTrouble(
       return reason;
     }
     return clue.isEmpty() ? "" : reason + " " + SameReason.ofError(clue.get(), worksIn);
-  }
-
-  /** How long a dropped guest counts as a problem. Its team has already done without it. */
-  private static final Duration DROP_COUNTS = Duration.ofHours(1);
-
-  /** Returns a warning in place of this trouble if the agent is a guest that has been dropped. */
-  public AgentTrouble unlessDropped(List<Team> all, Instant now) {
-    if (type != HealthProblem.Type.DROPPED_GUEST
-        && teams.guest().filter(it -> it.isDropped(id, worksIn, died, all)).isEmpty()) {
-      return this;
-    }
-    boolean counts = endedAt.orElse(now).plus(DROP_COUNTS).isAfter(now);
-    String words =
-        (died ? "died" : "had not finished its phase") + ", and its team has dropped this guest";
-    return new AgentTrouble(
-        id,
-        worksIn,
-        HealthProblem.Type.DROPPED_GUEST,
-        counts ? Concern.UNHEALTHY : Concern.NONE,
-        since,
-        endedAt,
-        died,
-        deaths,
-        Severity.WARNING,
-        words,
-        words,
-        Optional.empty(),
-        Optional.empty(),
-        /* messageHasClue= */ false,
-        "dropped",
-        leftBehind,
-        FailureOrigin.OWN,
-        Optional.empty(),
-        /* lacksOnlyHeartbeats= */ false,
-        teams);
   }
 
   AgentTrouble diedDuring(WaitStatus wait) {

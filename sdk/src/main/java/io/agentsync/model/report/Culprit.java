@@ -43,9 +43,7 @@ public record Culprit(
   }
 
   public static Culprit of(AgentTrouble agent) {
-    boolean isDown =
-        agent.severity() == Severity.ERROR || agent.type() == HealthProblem.Type.DROPPED_GUEST;
-    Condition condition = isDown ? Condition.CRASHED : Condition.STUCK;
+    Condition condition = agent.severity() == Severity.ERROR ? Condition.CRASHED : Condition.STUCK;
     return new Culprit(agent.name(), condition, agent.errorKey(), true, agent.endedAt());
   }
 

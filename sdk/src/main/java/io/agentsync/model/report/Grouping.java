@@ -116,7 +116,7 @@ public final class Grouping {
     return report.problems().stream()
         .filter(it -> it.type() != HealthProblem.Type.FINDING && !it.remedy().isEmpty())
         .filter(it ->
-            it.type() == HealthProblem.Type.APPLICANT
+            it.isOfGuest()
                 ? it.status() == Status.OWN
                 : !it.isStuck() || !missing.contains(it.scopedName()))
         .toList();

@@ -6,8 +6,11 @@ import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.Phrases;
 import java.util.Set;
 
-/** The errors with which a guest stops waiting for its team (SP-27). */
+/** The words for a guest that has been dropped, or stops waiting for its team (SP-27). */
 public final class GuestEnds {
+
+  public static final String AFTER_DROP =
+      "No team is waiting for a dropped guest. Restart it if you still need it. Otherwise, do nothing: the warning ends after an hour.";
 
   private GuestEnds() {}
 

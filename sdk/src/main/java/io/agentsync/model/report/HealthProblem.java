@@ -91,7 +91,7 @@ public record HealthProblem(
     /** A block outside jobs and runs has thrown, which has also deregistered its agent. */
     FAILED_BLOCK(Kind.AGENT, ""),
 
-    /** A guest has ended, and its team has continued without it (SP-27). */
+    /** A team has continued without a guest that had not left (SP-27). */
     DROPPED_GUEST(Kind.AGENT, "agent_down"),
 
     /** Too few agents with a capability are running. The ID is "capability" and its name. */
@@ -268,6 +268,11 @@ public record HealthProblem(
         || cause
             .filter(it -> it.urgent() && !it.over() && it.runningAgain().isPresent())
             .isPresent();
+  }
+
+  /** Returns whether this is about a guest that is outside its team, which does without it. */
+  public boolean isOfGuest() {
+    return type == Type.APPLICANT || type == Type.DROPPED_GUEST;
   }
 
   public boolean isQuiet() {

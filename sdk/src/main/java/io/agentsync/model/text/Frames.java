@@ -6,7 +6,16 @@ import java.util.List;
 public final class Frames {
   private static final String FUTURE = "io.agentsync.internal.session.AwaitedFuture.block(";
 
+  /** A sample keeps enough frames to show how a call blocks, and few enough to stay small. */
+  public static final int MOST = 16;
+
   private Frames() {}
+
+  /** Returns whether the frames are a whole stack, and so prove that no block is running in it. */
+  public static boolean areOutsideLibrary(List<String> frames) {
+    return frames.size() < MOST
+        && frames.stream().noneMatch(it -> it.startsWith("io.agentsync.internal."));
+  }
 
   /**
    * Returns whether a thread is blocked on one of the library's futures. Unless it is at a sync

@@ -70,7 +70,9 @@ record StandstillLines(List<HealthProblem> problems) {
         problem.severity() == Severity.INFO
             ? style.plain(Text.of(SyncPointMark.SYNCING.symbol(style), words))
             : style.paint(
-                problem.type() == HealthProblem.Type.APPLICANT ? Tone.WAITING : Tone.BAD,
+                problem.isOfGuest() && problem.severity() != Severity.ERROR
+                    ? Tone.WAITING
+                    : Tone.BAD,
                 Text.of("!", words));
     List<String> lines = new ArrayList<>(style.wrap(headline, 2));
     Stream.of(problem.evidence(), problem.remedy())

@@ -1,6 +1,5 @@
 package io.agentsync.cli.render.diagnose;
 
-import io.agentsync.cli.render.TeamLines;
 import io.agentsync.cli.text.AdviceLines;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TimeText;
@@ -28,16 +27,14 @@ record UnhealthyAgentLines(String store, List<AgentTrouble> agents) {
     worstFirst.sort(Comparator.comparing(AgentTrouble::severity).reversed());
     List<String> lines = new ArrayList<>();
     for (AgentTrouble agent : worstFirst.subList(0, Math.min(most, agents.size()))) {
-      String what = agent.died() && !isDropped(agent) ? " is dead" : ": " + agent.message();
+      String what = agent.died() ? " is dead" : ": " + agent.message();
       String when =
           agent.died()
               ? agent.endedAt().map(it -> ", last seen " + TimeText.ago(it, now)).orElse("")
               : "";
       lines.addAll(
           style.wrap(
-              style.paint(
-                      isDropped(agent) ? Tone.WAITING : Tone.BAD,
-                      Text.of("! ", agent.name().asAgent(), what))
+              style.paint(Tone.BAD, Text.of("! ", agent.name().asAgent(), what))
                   + style.plain(when)));
       agent
           .clueBesidesMessage()
@@ -47,9 +44,7 @@ record UnhealthyAgentLines(String store, List<AgentTrouble> agents) {
       lines.add("and %d more, which --all shows".formatted(agents.size() - most));
     }
     lines.add("");
-    if (agents.stream().allMatch(UnhealthyAgentLines::isDropped)) {
-      lines.addAll(style.wrap(TeamLines.AFTER_DROP));
-    } else if (agents.stream().allMatch(it -> it.type() == HealthProblem.Type.FAILED_BLOCK)) {
+    if (agents.stream().allMatch(it -> it.type() == HealthProblem.Type.FAILED_BLOCK)) {
       lines.addAll(
           style.wrap(
               "Fix the error, and run the agent again. The failure also stops counting once a cleanup with --stale-agents removes it."));
@@ -64,10 +59,6 @@ record UnhealthyAgentLines(String store, List<AgentTrouble> agents) {
     }
     lines.add("");
     return lines;
-  }
-
-  private static boolean isDropped(AgentTrouble agent) {
-    return agent.type() == HealthProblem.Type.DROPPED_GUEST;
   }
 
   /** Returns the last line for a store whose waits have no problem. */

@@ -40,14 +40,11 @@ public final class AgentProblems {
         agent.concern() == AgentTrouble.Concern.FAILS_ITS_JOB && !agent.worksIn().isJob();
     String run =
         agent.worksIn().run().filter(any -> failsRun).map(" (in run %s)"::formatted).orElse("");
-    // An agent outside runs is a problem until it is restarted or removed. A drop happens once.
-    boolean isDrop = agent.type() == HealthProblem.Type.DROPPED_GUEST;
-    Optional<Instant> endedAt =
-        agent.endedAt().filter(any -> isDrop || agent.worksIn().run().isPresent());
+    // An agent outside runs is a problem until it is restarted or removed.
+    Optional<Instant> endedAt = agent.endedAt().filter(any -> agent.worksIn().run().isPresent());
     // Runs share their agents, and a program fails once in each of its runs.
     boolean lasts =
-        endedAt.isEmpty()
-            || (agent.worksIn().isJob() && !isDrop && !Programs.standsForProgram(agent.id()));
+        endedAt.isEmpty() || (agent.worksIn().isJob() && !Programs.standsForProgram(agent.id()));
     return new ProblemBuilder(
             agent.type(),
             agent.name(),

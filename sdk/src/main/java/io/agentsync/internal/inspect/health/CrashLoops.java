@@ -2,6 +2,7 @@ package io.agentsync.internal.inspect.health;
 
 import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Ending;
+import io.agentsync.internal.registry.GuestDroppedException;
 import io.agentsync.internal.registry.Start;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
@@ -27,6 +28,9 @@ final class CrashLoops {
       Ending ending = start.ending();
       if (ending instanceof Ending.Finished || ending instanceof Ending.Removed) {
         break;
+      } else if (GuestDroppedException.isIn(start.errorDetail())) {
+        // Drops have thresholds of their own, in DroppedGuests.
+        continue;
       } else if (ending.isCrash() && !start.endedBy().plus(RECENT).isBefore(now)) {
         crashes.add(start);
       }

@@ -170,12 +170,7 @@ public final class StoreSurveyor {
     List<WaitDiagnosis> diagnoses = new ArrayList<>();
     Pass pass = new Pass(job, true, true);
     pass.run(read -> diagnoses.addAll(diagnoseEach(read, any -> true)), settled -> {});
-    Troubles all =
-        new Troubles(
-            pass.causes,
-            pass.agents.finish(
-                pass.examination,
-                Team.among(diagnoses.stream().map(WaitDiagnosis::point).toList())));
+    Troubles all = new Troubles(pass.causes, pass.agents.finish(pass.examination, _ -> false));
     return new StoreReport(
         job.covered().run(),
         diagnoses.stream().map(WaitDiagnosis::point).toList(),
@@ -216,6 +211,7 @@ public final class StoreSurveyor {
     private final JobIndex jobs;
     private final List<Space> spaces;
     private final TroubledAgents agents;
+    private final DroppedGuests guests;
     private final boolean withAgents;
     private final List<HealthProblem> quiet = new ArrayList<>();
     private int next;
@@ -234,6 +230,7 @@ public final class StoreSurveyor {
               new FormerWorkers(subjects, whole),
               (view, some) -> subjects.read(view, some, diagnoses));
       agents = new TroubledAgents(whole, time, jobs.covered(), jobs);
+      guests = new DroppedGuests(whole, jobs, time.now().wall());
     }
 
     /** Passes on the spaces in their order, whether they have to be read or are settled. */
@@ -248,6 +245,7 @@ public final class StoreSurveyor {
             each.accept(read);
             if (withAgents) {
               agents.add(read);
+              guests.add(read);
               read.diagnoser().quietProgram(SyncSpaces.scopeOf(read.space())).ifPresent(quiet::add);
             }
             next++;
@@ -284,7 +282,11 @@ public final class StoreSurveyor {
       List<Team> cleanedUp = cleanedUpTeams(roster, current);
       List<Team> teams = Stream.concat(Team.among(current).stream(), cleanedUp.stream()).toList();
       Troubles all =
-          new Troubles(found, withAgents ? agents.finish(examination, teams) : List.of());
+          new Troubles(
+              found,
+              withAgents
+                  ? agents.finish(examination, it -> guests.takeOver(it, teams))
+                  : List.of());
       List<HealthProblem> problems = new ArrayList<>();
       List<QuietTeam> quietTeams = List.of();
       if (withAgents) {
@@ -298,6 +300,7 @@ public final class StoreSurveyor {
             new StandstillFinder(
                 examination, roster, jobs.covered(), current, cleanedUp, time.now().wall());
         problems.addAll(finder.problems(quiet));
+        problems.addAll(guests.problems(examination, roster, teams));
         quietTeams = finder.quietTeams();
       }
       return new StoreReport(

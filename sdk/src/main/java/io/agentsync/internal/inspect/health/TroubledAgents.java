@@ -24,9 +24,7 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.AgentTrouble.Concern;
-import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.ScopedName;
-import io.agentsync.model.report.Team;
 import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
@@ -39,6 +37,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -166,16 +165,12 @@ final class TroubledAgents {
     return JobJudge.judge(new JobFacts(canceled, false, judged, agents));
   }
 
-  /** Returns the agents that all runs share, followed by the agents of jobs. */
-  List<AgentTrouble> finish(Examination examination, List<Team> teams) {
+  /** Returns the agents that all runs share, followed by the agents of jobs, except for some. */
+  List<AgentTrouble> finish(Examination examination, Predicate<AgentTrouble> reportedElsewhere) {
     List<AgentTrouble> all =
         new ArrayList<>(covered.isJob() ? List.of() : ofShared(examination.sharedAgents().whole()));
     all.addAll(ofJobs);
-    Instant now = time.now().wall();
-    all.replaceAll(it ->
-        it.teams().guest().isEmpty() || isCanceled(it)
-            ? it
-            : loopOfDropped(it.unlessDropped(teams, now)));
+    all.removeIf(reportedElsewhere);
     Set<ScopedName> reported =
         all.stream()
             .filter(it -> it.concern() != Concern.NONE)
@@ -183,17 +178,6 @@ final class TroubledAgents {
             .collect(Collectors.toSet());
     loops.stream().filter(it -> !reported.contains(it.name())).forEach(all::add);
     return all;
-  }
-
-  private boolean isCanceled(AgentTrouble agent) {
-    return agent.worksIn().isJob() && jobs.cancellation(agent.worksIn()).isPresent();
-  }
-
-  /** A guest that is dropped after each restart has a fault. */
-  private AgentTrouble loopOfDropped(AgentTrouble agent) {
-    return agent.type() != HealthProblem.Type.DROPPED_GUEST
-        ? agent
-        : loops.stream().filter(it -> it.name().equals(agent.name())).findFirst().orElse(agent);
   }
 
   private List<AgentTrouble> ofShared(WholeRegistry registry) {
