@@ -214,8 +214,8 @@ final class Site implements AutoCloseable {
   }
 
   /**
-   * Lets the team drop a guest that does not finish its phase. A waiting member would do that after
-   * its limit, in as many steps of the clock as that has seconds.
+   * Lets the team drop a guest that does not finish its phase. An excuse stands in for a limit,
+   * which would take one step of the clock for each second.
    */
   private void hang(String guest, boolean ignoresInterrupt) throws Exception {
     SiteAgent hung = agent(guest);
@@ -225,7 +225,9 @@ final class Site implements AutoCloseable {
     settle();
     String job = scope.isJob() ? " --job " + scope.id() : "";
     play("sync-diag excuse " + hung.phases().current() + " " + guest + job);
-    work();
+    if (!waiting().isEmpty()) {
+      work();
+    }
     hung.noticeDrop(ignoresInterrupt);
     running.put(guest, hung);
   }
