@@ -28,10 +28,10 @@ final class CrashLoops {
       Ending ending = start.ending();
       if (ending instanceof Ending.Finished || ending instanceof Ending.Removed) {
         break;
-      } else if (GuestDroppedException.isIn(start.errorDetail())) {
-        // Drops have thresholds of their own, in DroppedGuests.
-        continue;
-      } else if (ending.isCrash() && !start.endedBy().plus(RECENT).isBefore(now)) {
+      }
+      // Drops have thresholds of their own, in DroppedGuests.
+      boolean counts = ending.isCrash() && !GuestDroppedException.isIn(start.errorDetail());
+      if (counts && !start.endedBy().plus(RECENT).isBefore(now)) {
         crashes.add(start);
       }
     }
