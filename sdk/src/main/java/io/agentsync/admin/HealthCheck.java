@@ -52,48 +52,26 @@ public record HealthCheck(
   /** How long a failure counts by default, if a later run has succeeded. */
   public static final Duration FORGET_AFTER = Duration.ofDays(1);
 
+  /** Sorts the requirements, because they are part of the name of a state file. */
+  public HealthCheck {
+    required = Names.sorted(required);
+    capabilities = Collections.unmodifiableMap(new TreeMap<>(capabilities));
+  }
+
   /** Returns the thresholds of {@code stats --check} without further options. */
   public static HealthCheck usual(Instant now) {
-    return new HealthCheck(
-        Optional.empty(),
-        Optional.empty(),
-        Optional.of(FORGET_AFTER),
-        /* allowsRestarts= */ true,
-        Set.of(),
-        Map.of(),
-        now);
+    return withoutLimits(Optional.of(FORGET_AFTER), /* allowsRestarts= */ true, now);
   }
 
   /** Returns the thresholds for someone who is investigating: whatever has a cause counts. */
   public static HealthCheck ofDiagnosis(Instant now) {
-    return new HealthCheck(
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        /* allowsRestarts= */ false,
-        Set.of(),
-        Map.of(),
-        now);
+    return withoutLimits(Optional.empty(), /* allowsRestarts= */ false, now);
   }
 
-  public HealthCheck withLimits(Optional<Duration> warn, Optional<Duration> fail) {
-    return new HealthCheck(warn, fail, forgetAfter, allowsRestarts, required, capabilities, now);
-  }
-
-  public HealthCheck forgettingAfter(Duration age) {
+  static HealthCheck withoutLimits(
+      Optional<Duration> forgetAfter, boolean allowsRestarts, Instant now) {
     return new HealthCheck(
-        warnAfter, failAfter, Optional.of(age), allowsRestarts, required, capabilities, now);
-  }
-
-  public HealthCheck requiring(Set<String> agents, Map<String, Integer> counts) {
-    return new HealthCheck(
-        warnAfter,
-        failAfter,
-        forgetAfter,
-        allowsRestarts,
-        Names.sorted(agents),
-        Collections.unmodifiableMap(new TreeMap<>(counts)),
-        now);
+        Optional.empty(), Optional.empty(), forgetAfter, allowsRestarts, Set.of(), Map.of(), now);
   }
 
   /** Returns whether some agents have to be running, so that even an empty store is a problem. */

@@ -56,7 +56,7 @@ record JobSettler(TimeSource time, Audience audience) implements JobCache.Settle
     TimeSource at = () -> moment;
     JobIndex job = JobIndex.of(copy, cancellation);
     StoreInspector inspector = new StoreInspector(job.view(), at, reader());
-    StoreReport found = new StoreSurveyor(at, reader(), inspector).ofJob(job);
+    StoreReport found = new StoreSurveyor(at, reader(), inspector, Optional::empty).ofJob(job);
     if (!found.roster().agents().isEmpty()
         || !found.roster().problems().isEmpty()
         || !found.unreadableOrDamaged().isEmpty()

@@ -12,6 +12,7 @@ import io.agentsync.model.text.Text;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -50,7 +51,9 @@ public record ServiceHealth(List<String> causes, List<String> failures, StoreSur
     List<String> failures = new ArrayList<>();
     Reports reports = admin.reports().inOnePass();
     StoreReport report =
-        reports.report(HealthCheck.usual(reports.time.now().wall()).forgettingAfter(forgetAfter));
+        reports.report(
+            HealthCheck.withoutLimits(
+                Optional.of(forgetAfter), /* allowsRestarts= */ true, reports.time.now().wall()));
     Reports.requireReadable(report.unreadableOrDamaged());
     ShownNames names = ShownNames.of(report.points());
     for (HealthProblem problem : report.counting()) {

@@ -19,6 +19,7 @@ import io.agentsync.model.report.HealthProblem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -64,7 +65,14 @@ class RenewedDeadlineTest extends SyncJobTestBase {
 
   private List<HealthProblem> incidents(Duration warnAfter) {
     HealthCheck check =
-        HealthCheck.usual(time.now().wall()).withLimits(Optional.of(warnAfter), Optional.empty());
+        new HealthCheck(
+            Optional.of(warnAfter),
+            Optional.empty(),
+            Optional.of(HealthCheck.FORGET_AFTER),
+            true,
+            Set.of(),
+            Map.of(),
+            time.now().wall());
     return reports().diagnoseAll(check).counting();
   }
 

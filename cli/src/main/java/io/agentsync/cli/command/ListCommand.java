@@ -105,19 +105,12 @@ final class ListCommand extends Subcommand<ExitCode> {
           new ListReport(
               synchronizer.location(),
               now,
+              report,
               causes,
               shown,
-              report.unreadableOrDamaged(),
               summarize,
-              report.points(),
               unfiltered && !call.scope().isJob() && !call.verbose(),
-              report.cleanedUp().stream()
-                  .filter(it -> agent.isEmpty() || it.includes(agent.get()))
-                  .toList(),
-              report.quietTeams(),
-              report.besidesCauses().stream()
-                  .filter(it -> it.isRecurring() && agent.orElse(it.id()).equals(it.id()))
-                  .toList());
+              agent);
       call.answers().print(list);
       if (shown.size() < matching.size()) {
         call.messages()
@@ -133,7 +126,7 @@ final class ListCommand extends Subcommand<ExitCode> {
                       .filter(AgentTrouble::died)
                       .toList()
                   : List.of(),
-              Optional.of(report).filter(any -> unfiltered))
+              unfiltered)
           .print(
               report.points().isEmpty()
                   ? new EmptyReport(call, synchronizer).noSyncPoints()

@@ -28,10 +28,9 @@ import java.util.stream.Collectors;
  * Prints, on stderr, why a list is empty, what could not be read, and what to do next.
  *
  * @param dead the dead agents that the output does not show otherwise
- * @param whole the report, unless the list shows only part of it
+ * @param whole whether the list shows all of its report
  */
-record ListFooter(
-    Invocation call, ListReport list, List<AgentTrouble> dead, Optional<StoreReport> whole) {
+record ListFooter(Invocation call, ListReport list, List<AgentTrouble> dead, boolean whole) {
 
   /** Prints the footer, including each unreadable item from the list or {@code further} once. */
   ExitCode print(CharSequence ifEmpty, List<Problem> further) {
@@ -43,7 +42,9 @@ record ListFooter(
           .ifPresentOrElse(this::hint, this::hintAtCrashes);
     }
     noteDeaths();
-    whole.ifPresent(this::noteStandstill);
+    if (whole) {
+      noteStandstill(list.report());
+    }
     Set<Problem> problems = new LinkedHashSet<>(list.problems());
     problems.addAll(further);
     return call.messages().printProblems(problems);
@@ -87,7 +88,7 @@ record ListFooter(
 
   /** Returns the sync point with the worst cause, or else the first that is not routine. */
   private Optional<WaitStatus> next() {
-    RoutineWaits routine = new RoutineWaits(list.all(), list.causes());
+    RoutineWaits routine = new RoutineWaits(list.report().points(), list.causes());
     return new BusyStore(list.points())
         .currentFirst(routine.otherCauses()).stream()
             .flatMap(cause -> list.points().stream().filter(point -> isAt(point, cause)))

@@ -57,16 +57,12 @@ final class OverviewCommand extends Subcommand<ExitCode> {
           new ListReport(
               synchronizer.location(),
               now,
+              report,
               causes,
               points,
-              report.unreadableOrDamaged(),
               true,
-              points,
               !call.scope().isJob() && !call.verbose(),
-              report.cleanedUp(),
-              report.quietTeams(),
-              // The statistics below the list show these.
-              List.of());
+              Optional.empty());
       ProgressMark progress = new ProgressReader(reports, call.now()).ofCauses(causes);
       StatsReport stats =
           StatsCommand.report(
@@ -79,7 +75,7 @@ final class OverviewCommand extends Subcommand<ExitCode> {
               Optional.empty(),
               call);
       call.answers().print(new OverviewReport(stats, list, progress));
-      return new ListFooter(call, list, List.of(), Optional.of(report))
+      return new ListFooter(call, list, List.of(), true)
           .print(new EmptyReport(call, synchronizer).noSyncPoints(), stats.problems());
     }
   }

@@ -110,7 +110,7 @@ final class RegistryCommand extends Subcommand<ExitCode> {
       List<AgentEntry> wanted = own.stream().filter(this::wanted).toList();
       ProgressMark progress = new ProgressReader(reports, call.now()).ofAgents(wanted);
       ShownAgents selection =
-          new ShownAgents(wanted, progress, waits.isEmpty() ? progress.gathers() : waits);
+          new ShownAgents(wanted, progress, waits.isEmpty() ? progress.places().gathers() : waits);
       boolean brief = call.forPeople() && !call.verbose();
       List<AgentEntry> shown = brief ? selection.rows() : wanted;
       Set<ScopedName> past =

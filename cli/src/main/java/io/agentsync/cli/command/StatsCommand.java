@@ -274,10 +274,14 @@ final class StatsCommand extends Subcommand<Object> {
   }
 
   private HealthCheck health() {
-    return HealthCheck.usual(call.now())
-        .withLimits(warnAfter, failAfter)
-        .forgettingAfter(forgetAfter.orElse(HealthCheck.FORGET_AFTER))
-        .requiring(required, requiredCapabilities());
+    return new HealthCheck(
+        warnAfter,
+        failAfter,
+        Optional.of(forgetAfter.orElse(HealthCheck.FORGET_AFTER)),
+        /* allowsRestarts= */ true,
+        required,
+        requiredCapabilities(),
+        call.now());
   }
 
   /** A capability may contain "=", but its number cannot. */

@@ -67,18 +67,9 @@ final class OutdatedNotes {
 
   /** Returns an agent without its note, if that is outdated. */
   AgentEntry corrected(AgentEntry agent) {
-    if (!released.containsKey(agent.name())) {
-      return agent;
-    }
-    return new AgentEntry(
-        ProgressMark.withWait(agent.info(), Optional.empty()),
-        agent.scope(),
-        agent.canceled(),
-        agent.worksIn(),
-        agent.stopped(),
-        agent.together(),
-        agent.application(),
-        agent.guest());
+    return released.containsKey(agent.name())
+        ? agent.with(ProgressMark.withWait(agent.info(), Optional.empty()))
+        : agent;
   }
 
   /** An agent's progress is as old as its note, and would make a long wait look like a hang. */

@@ -2,7 +2,6 @@ package io.agentsync.cli.live;
 
 import io.agentsync.admin.Reports;
 import io.agentsync.cli.render.ProgressMark;
-import io.agentsync.model.AgentActivity;
 import io.agentsync.model.report.Activities;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
@@ -14,7 +13,6 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -22,21 +20,18 @@ import java.util.stream.Collectors;
 public record ProgressReader(Reports reports, Instant now) {
 
   public ProgressMark ofAgents(Collection<AgentEntry> agents) {
-    return withStates(read(agents.stream().map(AgentEntry::name).toList()), agents);
+    Activities read = reports.activities(agents.stream().map(AgentEntry::name).toList());
+    return ofAgents(agents, read, placesOf(read));
   }
 
   /** Returns the same for agents whose activities and waits have already been read. */
   ProgressMark ofAgents(Collection<AgentEntry> agents, Activities read, Whereabouts found) {
-    return withStates(mark(read, found), agents);
-  }
-
-  private ProgressMark withStates(ProgressMark mark, Collection<AgentEntry> agents) {
-    return mark.with(
-        reports.suspended(agents),
+    Set<ScopedName> applicants =
         agents.stream()
             .filter(it -> it.application().isPresent())
             .map(AgentEntry::name)
-            .collect(Collectors.toSet()));
+            .collect(Collectors.toSet());
+    return new ProgressMark(now, read, found, Scope.NONE, reports.suspended(agents), applicants);
   }
 
   /** Reads the progress of the registered participants, and of the agents behind the causes. */
@@ -49,23 +44,13 @@ public record ProgressReader(Reports reports, Instant now) {
               ids.add(ScopedName.ofAgent(participant.agent(), diagnosis.point().scope())));
       ids.addAll(agentsOf(diagnosis.explanations()));
     }
-    return read(ids);
+    Activities read = reports.activities(ids);
+    return new ProgressMark(now, read, placesOf(read));
   }
 
   /** Reads the activities of the agents behind the causes, but not where agents are waiting. */
   public ProgressMark ofCauses(List<Explanation> causes) {
-    Activities read = reports.activities(agentsOf(causes));
-    return new ProgressMark(
-        now,
-        read.byAgent(),
-        Map.of(),
-        Map.of(),
-        Scope.NONE,
-        List.of(),
-        List.of(),
-        Set.of(),
-        Set.of(),
-        read.sleeps());
+    return new ProgressMark(now, reports.activities(agentsOf(causes)), Whereabouts.NONE);
   }
 
   private static List<ScopedName> agentsOf(List<Explanation> causes) {
@@ -75,29 +60,10 @@ public record ProgressReader(Reports reports, Instant now) {
         .toList();
   }
 
-  private ProgressMark read(Collection<ScopedName> ids) {
-    Activities read = reports.activities(ids);
-    Map<ScopedName, AgentActivity> activities = read.byAgent();
+  /** Finding the waits reads every sync point, which a store without agents should not pay for. */
+  private Whereabouts placesOf(Activities read) {
     Set<Scope> registries =
-        activities.keySet().stream().map(ScopedName::scope).collect(Collectors.toSet());
-    // Finding the waits reads every sync point, which a store without agents should not pay for.
-    if (activities.isEmpty()) {
-      return ProgressMark.NONE;
-    }
-    return mark(read, reports.waitingAgents(registries));
-  }
-
-  private ProgressMark mark(Activities read, Whereabouts found) {
-    return new ProgressMark(
-        now,
-        read.byAgent(),
-        found.waiting(),
-        found.arrivals(),
-        Scope.NONE,
-        found.gathers(),
-        found.teams(),
-        Set.of(),
-        Set.of(),
-        read.sleeps());
+        read.byAgent().keySet().stream().map(ScopedName::scope).collect(Collectors.toSet());
+    return registries.isEmpty() ? Whereabouts.NONE : reports.waitingAgents(registries);
   }
 }

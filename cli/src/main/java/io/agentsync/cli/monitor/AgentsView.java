@@ -50,8 +50,7 @@ record AgentsView(
 
   static AgentsView of(
       MonitorState state, ScopeLabels labels, Instant now, ScreenSize size, TextStyle style) {
-    Map<ScopedName, HealthProblem> recurring =
-        state.seen().map(it -> it.report().recurring()).orElse(Map.of());
+    Map<ScopedName, HealthProblem> recurring = state.report().recurring();
     Set<ScopedName> blamed = new HashSet<>(recurring.keySet());
     for (Explanation found : state.causes()) {
       if (found.urgent() && !found.over()) {

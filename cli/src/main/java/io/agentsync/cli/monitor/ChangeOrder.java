@@ -66,7 +66,7 @@ final class ChangeOrder {
 
   /** Returns the earliest among the latest arrivals of a change's agents. */
   private Optional<Instant> firstArrival(StoreChange change) {
-    Map<ScopedName, Instant> arrivals = after.progress().arrivals();
+    Map<ScopedName, Instant> arrivals = after.progress().places().arrivals();
     return change.agents().stream()
         .map(it -> ScopedName.ofAgent(it, change.scope()))
         .filter(arrivals::containsKey)

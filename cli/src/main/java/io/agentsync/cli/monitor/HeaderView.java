@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * The top of every page: verdict, store, time, teams, counts and problems.
@@ -229,7 +230,7 @@ record HeaderView(
     }
     List<WaitStatus> points = state.points();
     if (points.isEmpty()) {
-      if (!state.troubled() && !state.cleanedUpTeams().isEmpty()) {
+      if (!state.troubled() && !state.report().cleanedUp().isEmpty()) {
         return "no open sync points";
       }
       // An unreadable journal may belong to a sync point.
@@ -257,7 +258,11 @@ record HeaderView(
     int most = size.rows() < 10 ? 1 : PROBLEMS_SHOWN;
     namedProblems(most)
         .forEach(it -> lines.add(problemLine(style.named(HealthRow.brief(it, now)))));
-    List<Problem> problems = state.unreadable();
+    List<Problem> problems =
+        Stream.concat(
+                state.report().unreadableOrDamaged().stream(), state.report().hidden().stream())
+            .distinct()
+            .toList();
     for (int i = 0; i < Math.min(most, problems.size()); i++) {
       Problem problem = problems.get(i);
       String which = problems.size() > most ? " (%d of %d)".formatted(i + 1, problems.size()) : "";
@@ -271,7 +276,7 @@ record HeaderView(
    * Returns the problems that the rows below do not explain, and the worst unless a cause shows it.
    */
   private List<HealthProblem> namedProblems(int most) {
-    List<HealthProblem> all = state.counting();
+    List<HealthProblem> all = state.report().counting();
     List<HealthProblem> named =
         new ArrayList<>(
             all.stream()

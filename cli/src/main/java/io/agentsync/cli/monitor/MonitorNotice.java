@@ -48,11 +48,13 @@ public record MonitorNotice(Instant at, String event, String message, JsonFields
   public static Optional<MonitorNotice> verdict(
       MonitorState before, MonitorState after, Instant at) {
     Tally tally = after.health().orElse(null);
-    Optional<HealthProblem> worst = ProblemLines.worst(after.counting());
+    Optional<HealthProblem> worst = ProblemLines.worst(after.report().counting());
     Function<HealthProblem, Object> identity = it -> List.of(it.type(), it.scopedName());
     if (tally == null
         || (tally.equals(before.health().orElse(Tally.HEALTHY))
-            && worst.map(identity).equals(ProblemLines.worst(before.counting()).map(identity)))) {
+            && worst
+                .map(identity)
+                .equals(ProblemLines.worst(before.report().counting()).map(identity)))) {
       return Optional.empty();
     }
     String line = tally.summary();
@@ -60,7 +62,7 @@ public record MonitorNotice(Instant at, String event, String message, JsonFields
       line +=
           " (%s)".formatted(ShownNames.of(after.points()).show(HealthRow.brief(worst.get(), at)));
     } else if (!tally.healthy()) {
-      line += " (%s cannot be read)".formatted(after.unreadable().getLast().path());
+      line += " (%s cannot be read)".formatted(after.report().hidden().getFirst().path());
     }
     return Optional.of(new MonitorNotice(at, "health", FreeText.inOneLine(line), new JsonFields()));
   }

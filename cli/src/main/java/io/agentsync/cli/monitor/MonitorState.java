@@ -2,14 +2,11 @@ package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.TeamLines;
-import io.agentsync.model.Problem;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
-import io.agentsync.model.report.HealthProblem;
-import io.agentsync.model.report.QuietTeam;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.StoreReport;
 import io.agentsync.model.report.Tally;
-import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import java.time.Instant;
@@ -18,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Everything that the monitor knows about a store.
@@ -36,6 +32,8 @@ public record MonitorState(
     List<StoreChange> log) {
 
   private static final int MAX_LOG = 500;
+  private static final StoreReport NOTHING =
+      StoreReport.ofWaits(List.of(), List.of(), List.of(), List.of());
 
   /** Returns the state before the first result. */
   public static MonitorState of(String store) {
@@ -84,33 +82,30 @@ public record MonitorState(
         : this;
   }
 
+  /** Returns the report of the newest snapshot, or else an empty one. */
+  StoreReport report() {
+    return seen.map(PollResult.Snapshot::report).orElse(NOTHING);
+  }
+
   /** Returns all sync points of the newest snapshot. */
   public List<WaitStatus> points() {
-    return seen.map(snapshot -> snapshot.report().points()).orElse(List.of());
+    return report().points();
   }
 
   TeamLines teamLines(Instant now) {
-    return new TeamLines(points(), cleanedUpTeams(), quietTeams(), causes(), now);
+    return new TeamLines(points(), report().cleanedUp(), report().quietTeams(), causes(), now);
   }
 
   /** Returns the members that the quiet teams lack. */
   public Set<ScopedName> downMembers() {
-    return quietTeams().stream()
+    return report().quietTeams().stream()
         .flatMap(it -> it.down().stream().map(id -> new ScopedName(id, it.team().scope())))
         .collect(Collectors.toSet());
   }
 
-  private List<QuietTeam> quietTeams() {
-    return seen.map(snapshot -> snapshot.report().quietTeams()).orElse(List.of());
-  }
-
-  List<Team> cleanedUpTeams() {
-    return seen.map(snapshot -> snapshot.report().cleanedUp()).orElse(List.of());
-  }
-
   /** Returns why agents are waiting, or why their waits failed, the worst first. */
   List<Explanation> causes() {
-    return seen.map(snapshot -> snapshot.report().causes()).orElse(List.of());
+    return report().causes();
   }
 
   /** Returns the changes of the newest result as people see them. */
@@ -134,24 +129,7 @@ public record MonitorState(
 
   /** Returns whether the newest result is incomplete. */
   public boolean troubled() {
-    return failed.isPresent() || !problems().isEmpty();
-  }
-
-  List<Problem> problems() {
-    return seen.map(snapshot -> snapshot.report().unreadableOrDamaged()).orElse(List.of());
-  }
-
-  /** Returns the same with the agents that cannot be read, which the verdict counts too. */
-  List<Problem> unreadable() {
-    return Stream.concat(
-            problems().stream(), seen.stream().flatMap(it -> it.report().hidden().stream()))
-        .distinct()
-        .toList();
-  }
-
-  /** Returns the problems that make the store unhealthy. */
-  public List<HealthProblem> counting() {
-    return seen.map(snapshot -> snapshot.report().counting()).orElse(List.of());
+    return failed.isPresent() || !report().unreadableOrDamaged().isEmpty();
   }
 
   Optional<WaitDiagnosis> diagnosisOf(ScopedName point) {

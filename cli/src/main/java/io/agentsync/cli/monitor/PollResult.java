@@ -35,27 +35,7 @@ public sealed interface PollResult {
       Optional<WaitDiagnosis> diagnosis,
       Optional<Tally> health,
       Map<ScopedName, Long> firstGenerations)
-      implements PollResult {
-
-    /** Creates a snapshot without a verdict. */
-    public Snapshot(
-        Instant at,
-        StoreReport report,
-        List<AgentEntry> agents,
-        ProgressMark progress,
-        Optional<WaitDiagnosis> diagnosis) {
-      this(at, report, agents, progress, diagnosis, Optional.empty(), Map.of());
-    }
-
-    /** Creates a snapshot without the progress of agents. */
-    public Snapshot(
-        Instant at,
-        StoreReport report,
-        List<AgentEntry> agents,
-        Optional<WaitDiagnosis> diagnosis) {
-      this(at, report, agents, ProgressMark.NONE, diagnosis);
-    }
-  }
+      implements PollResult {}
 
   /** The store could not be read at all. */
   record Failure(Instant at, Problem problem) implements PollResult {}

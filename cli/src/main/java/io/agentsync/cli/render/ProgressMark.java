@@ -10,11 +10,12 @@ import io.agentsync.model.CauseKind;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ThreadEvidence;
+import io.agentsync.model.report.Activities;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.report.Team;
-import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.report.Whereabouts;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
@@ -31,50 +32,27 @@ import java.util.stream.Stream;
  *
  * @param readAt when the store was read. Ages are as of that time, so that a working agent does not
  *     look stalled on a screen that has not been refreshed.
- * @param activities the activity of each registered agent
- * @param waits the sync point at which each agent is blocked
- * @param arrivals when each agent has last arrived
  * @param scope where the agents are that it is asked about
- * @param gathers the gathers of the agents' jobs
- * @param teams the teams in the agents' jobs and runs
  * @param suspended the agents whose processes are known to be suspended
  * @param applicants the agents that are waiting to join a team as guests
  */
 public record ProgressMark(
     Instant readAt,
-    Map<ScopedName, AgentActivity> activities,
-    Map<ScopedName, String> waits,
-    Map<ScopedName, Instant> arrivals,
+    Activities activities,
+    Whereabouts places,
     Scope scope,
-    List<WaitStatus> gathers,
-    List<Team> teams,
     Set<ScopedName> suspended,
-    Set<ScopedName> applicants,
-    Sleeps sleeps) {
+    Set<ScopedName> applicants) {
 
   /** The word that the diagnosis uses for such an agent. */
   public static final String SUSPENDED = CauseTraits.of(CauseKind.STOPPED).label(true);
 
-  public ProgressMark(
-      Instant readAt,
-      Map<ScopedName, AgentActivity> activities,
-      Map<ScopedName, String> waits,
-      Scope scope) {
-    this(
-        readAt,
-        activities,
-        waits,
-        Map.of(),
-        scope,
-        List.of(),
-        List.of(),
-        Set.of(),
-        Set.of(),
-        Sleeps.NONE);
+  public ProgressMark(Instant readAt, Activities activities, Whereabouts places) {
+    this(readAt, activities, places, Scope.NONE, Set.of(), Set.of());
   }
 
   public static final ProgressMark NONE =
-      new ProgressMark(Instant.EPOCH, Map.of(), Map.of(), Scope.NONE);
+      new ProgressMark(Instant.EPOCH, new Activities(Map.of(), Sleeps.NONE), Whereabouts.NONE);
 
   /** A shorter pause is ordinary, and may end before the agent has even been sampled. */
   private static final Duration STALLED_AFTER = Duration.ofSeconds(10);
@@ -87,22 +65,15 @@ public record ProgressMark(
 
   /** Returns the progress of the agents of a job, or of those outside jobs. */
   public ProgressMark in(Scope other) {
-    return new ProgressMark(
-        readAt, activities, waits, arrivals, other, gathers, teams, suspended, applicants, sleeps);
+    return new ProgressMark(readAt, activities, places, other, suspended, applicants);
   }
 
-  public ProgressMark with(Set<ScopedName> suspendedAgents, Set<ScopedName> applying) {
-    return new ProgressMark(
-        readAt,
-        activities,
-        waits,
-        arrivals,
-        scope,
-        gathers,
-        teams,
-        suspendedAgents,
-        applying,
-        sleeps);
+  public List<Team> teams() {
+    return places.teams();
+  }
+
+  public Sleeps sleeps() {
+    return activities.sleeps();
   }
 
   /** Returns whether an agent is waiting to join a team as a guest. */
@@ -121,7 +92,7 @@ public record ProgressMark(
   }
 
   public Optional<AgentActivity> of(String agentId) {
-    return Optional.ofNullable(activities.get(ScopedName.ofAgent(agentId, scope)));
+    return Optional.ofNullable(activities.byAgent().get(ScopedName.ofAgent(agentId, scope)));
   }
 
   /**
@@ -164,7 +135,7 @@ public record ProgressMark(
     if (noted == null) {
       return Optional.empty();
     }
-    for (Team team : teams) {
+    for (Team team : teams()) {
       if (team.scope().equals(agent.worksIn())
           && team.includes(id)
           && team.phases().contains(noted)) {
@@ -192,7 +163,7 @@ public record ProgressMark(
   public Optional<String> waitingAt(AgentInfo agent) {
     return agent.waitingAt().isPresent() || agent.liveness() == Liveness.DEAD
         ? agent.waitingAt()
-        : Optional.ofNullable(waits.get(ScopedName.ofAgent(agent.agentId(), scope)));
+        : Optional.ofNullable(places.waiting().get(ScopedName.ofAgent(agent.agentId(), scope)));
   }
 
   /** Returns whether an agent has arrived since its last action or, without one, since it began. */
@@ -204,7 +175,7 @@ public record ProgressMark(
 
   public boolean hasArrivedSince(Instant time, AgentInfo agent) {
     return time.isBefore(
-        arrivals.getOrDefault(ScopedName.ofAgent(agent.agentId(), scope), Instant.MIN));
+        places.arrivals().getOrDefault(ScopedName.ofAgent(agent.agentId(), scope), Instant.MIN));
   }
 
   /** Returns whether an agent should be making progress, because nothing else explains a pause. */
@@ -222,7 +193,7 @@ public record ProgressMark(
     return expectsProgress(agent)
         && of(agent.agentId())
             .filter(activity ->
-                !sleeps.skipSince(activity.lastProgress()).plus(STALLED_AFTER).isAfter(readAt))
+                !sleeps().skipSince(activity.lastProgress()).plus(STALLED_AFTER).isAfter(readAt))
             .isPresent();
   }
 
@@ -244,7 +215,7 @@ public record ProgressMark(
 
   /** Returns {@code working on collect} for a member of a team that is in a phase. */
   public Optional<String> work(AgentInfo agent) {
-    return Team.ofMember(ScopedName.ofAgent(agent.agentId(), scope), teams)
+    return Team.ofMember(ScopedName.ofAgent(agent.agentId(), scope), teams())
         .filter(
             it -> it.running() && expectsProgress(agent) && !it.leftOut().contains(agent.agentId()))
         .map(it -> "working on " + it.phase());
@@ -292,7 +263,7 @@ public record ProgressMark(
 
   private Optional<String> worded(AgentInfo agent, String stalled, String recent, String current) {
     return of(agent.agentId())
-        .map(activity -> sleeps.skipSince(activity.lastProgress()))
+        .map(activity -> sleeps().skipSince(activity.lastProgress()))
         .map(last ->
             last.plusSeconds(1).isAfter(readAt) && expectsProgress(agent)
                 ? current

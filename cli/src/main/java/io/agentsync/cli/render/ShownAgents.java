@@ -34,7 +34,7 @@ public final class ShownAgents {
   private final Set<ScopedName> involved = new HashSet<>();
 
   public ShownAgents(List<AgentEntry> agents, ProgressMark progress) {
-    this(agents, progress, progress.gathers());
+    this(agents, progress, progress.places().gathers());
   }
 
   public ShownAgents(List<AgentEntry> agents, ProgressMark progress, List<WaitStatus> waits) {

@@ -11,10 +11,11 @@ import io.agentsync.model.AgentActivity.Step;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
+import io.agentsync.model.report.Activities;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Sleeps;
-import io.agentsync.model.text.Scope;
+import io.agentsync.model.report.Whereabouts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ class AgentsViewTest {
   private static final AgentEntry WRITER = writer(Optional.empty());
 
   private static AgentEntry writer(Optional<String> action) {
-    return AgentEntry.of(
+    return Snapshots.entry(
         new AgentInfo(
             "writer",
             "",
@@ -64,7 +65,8 @@ class AgentsViewTest {
     AgentActivity activity = activity(NOW.minusSeconds(quietSeconds), Optional.empty());
     return row(
         WRITER,
-        new ProgressMark(NOW, Map.of(WRITER.name(), activity), Map.of(), Scope.NONE),
+        new ProgressMark(
+            NOW, new Activities(Map.of(WRITER.name(), activity), Sleeps.NONE), Whereabouts.NONE),
         blamed);
   }
 
@@ -112,15 +114,8 @@ class AgentsViewTest {
     ProgressMark progress =
         new ProgressMark(
             NOW,
-            Map.of(WRITER.name(), activity),
-            Map.of(),
-            Map.of(WRITER.name(), arrived),
-            Scope.NONE,
-            List.of(),
-            List.of(),
-            Set.of(),
-            Set.of(),
-            Sleeps.NONE);
+            new Activities(Map.of(WRITER.name(), activity), Sleeps.NONE),
+            new Whereabouts(Map.of(), Map.of(WRITER.name(), arrived), List.of(), List.of()));
     return row(writer(Optional.of("loading")), progress, Set.of());
   }
 }

@@ -4,7 +4,6 @@ import static io.agentsync.cli.monitor.Snapshots.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.render.ProgressMark;
-import io.agentsync.cli.render.list.ListReport;
 import io.agentsync.cli.render.registry.RegistryReport;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.AgentInfo;
@@ -12,7 +11,6 @@ import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
-import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.WaitStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +43,7 @@ class BusyScreensTest {
     return new RegistryReport(
         "/s",
         NOW,
-        agents.stream().map(AgentEntry::of).toList(),
+        agents.stream().map(Snapshots::entry).toList(),
         ProgressMark.NONE,
         Optional.empty(),
         List.of());
@@ -72,14 +70,14 @@ class BusyScreensTest {
 
   @Test
   void fiftyEndedSyncPointsAreAllListed() {
-    assertThat(new ListReport("/s", NOW, List.of(), points(50), List.of()).table(STYLE))
+    assertThat(Snapshots.list("/s", NOW, List.of(), points(50)).table(STYLE))
         .filteredOn(line -> line.startsWith("· TIMED_OUT"))
         .hasSize(50);
   }
 
   @Test
   void aSummaryOfManyDifferentIdsFitsTheScreen() {
-    assertThat(new ListReport("/s", NOW, List.of(), points(2000), List.of()).table(STYLE))
+    assertThat(Snapshots.list("/s", NOW, List.of(), points(2000)).table(STYLE))
         .hasSizeLessThan(24)
         .allMatch(line -> line.length() <= 80)
         .anyMatch(line -> line.startsWith("· 1995 older TIMED_OUT  old-6, old-7"));

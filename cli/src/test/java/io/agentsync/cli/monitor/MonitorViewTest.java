@@ -12,7 +12,7 @@ import static io.agentsync.cli.monitor.Snapshots.troubled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.monitor.ViewControls.Page;
-import io.agentsync.cli.render.list.ListReport;
+import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.list.SyncPointOrder;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWidth;
@@ -42,6 +42,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -200,7 +201,8 @@ class MonitorViewTest {
                         List.of(finding),
                         List.of(finding),
                         List.of(),
-                        Optional.empty()),
+                        Optional.empty(),
+                        Map.of()),
                     REVIEW));
     ViewControls details =
         ViewControls.initial().selecting(Optional.of(id("review"))).onto(Page.DETAILS);
@@ -398,7 +400,7 @@ class MonitorViewTest {
                 causes, Explanation.of(died, Scope.NONE).withAdvice(List.of(advice))),
             List.of());
     return MonitorState.of("/srv/agents")
-        .take(new PollResult.Snapshot(NOW, survey, List.of(), Optional.empty()));
+        .take(Snapshots.of(NOW, survey, List.of(), ProgressMark.NONE, Optional.empty()));
   }
 
   /**
@@ -443,7 +445,7 @@ class MonitorViewTest {
   void theTableIsThatOfList() {
     List<WaitStatus> points =
         SyncPointOrder.PROBLEMS.sort(Snapshots.barriers(BUSY), List.of(), NOW, true);
-    List<String> list = new ListReport("", NOW, List.of(), points, List.of()).table(UNICODE);
+    List<String> list = Snapshots.list("", NOW, List.of(), points).table(UNICODE);
     int rows = 1 + points.size();
     assertThat(screen(busy(), 200, 50).subList(3, 3 + rows))
         .map(line -> line.substring("▸ ".length()))

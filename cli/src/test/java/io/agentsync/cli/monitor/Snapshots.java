@@ -1,9 +1,14 @@
 package io.agentsync.cli.monitor;
 
+import io.agentsync.cli.render.ProgressMark;
+import io.agentsync.cli.render.list.ListReport;
+import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.StoreReport;
 import io.agentsync.model.report.WaitDiagnosis;
@@ -12,6 +17,7 @@ import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -48,26 +54,29 @@ public final class Snapshots {
   }
 
   public static PollResult.Snapshot seenAt(Instant at, SyncStatus... points) {
-    return new PollResult.Snapshot(
+    return of(
         at,
         StoreReport.ofWaits(barriers(points), List.of(), List.of(), List.of()),
         List.of(),
+        ProgressMark.NONE,
         Optional.empty());
   }
 
   public static PollResult.Snapshot troubled(Problem problem, SyncStatus... points) {
-    return new PollResult.Snapshot(
+    return of(
         NOW,
         StoreReport.ofWaits(barriers(points), List.of(), List.of(), List.of(problem)),
         List.of(),
+        ProgressMark.NONE,
         Optional.empty());
   }
 
   static PollResult.Snapshot diagnosed(WaitDiagnosis diagnosis, SyncStatus... points) {
-    return new PollResult.Snapshot(
+    return of(
         NOW,
         StoreReport.ofWaits(barriers(points), List.of(), List.of(), List.of()),
         List.of(),
+        ProgressMark.NONE,
         Optional.of(diagnosis));
   }
 
@@ -121,5 +130,36 @@ public final class Snapshots {
 
   public static List<WaitStatus> barriers(SyncStatus... points) {
     return Stream.of(points).map(WaitStatus::barrier).toList();
+  }
+
+  /** Returns a snapshot without a verdict. */
+  public static PollResult.Snapshot of(
+      Instant at,
+      StoreReport report,
+      List<AgentEntry> agents,
+      ProgressMark progress,
+      Optional<WaitDiagnosis> diagnosis) {
+    return new PollResult.Snapshot(
+        at, report, agents, progress, diagnosis, Optional.empty(), Map.of());
+  }
+
+  /** Returns the list of some sync points. */
+  public static ListReport list(
+      String store, Instant now, List<Explanation> causes, List<WaitStatus> points) {
+    return new ListReport(
+        store,
+        now,
+        StoreReport.ofWaits(points, List.of(), causes, List.of()),
+        causes,
+        points,
+        true,
+        true,
+        Optional.empty());
+  }
+
+  /** Returns an agent outside any job. */
+  static AgentEntry entry(AgentInfo info) {
+    return new AgentEntry(
+        info, Scope.NONE, false, Scope.NONE, false, false, Optional.empty(), Optional.empty());
   }
 }

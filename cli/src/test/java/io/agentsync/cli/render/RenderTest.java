@@ -2,6 +2,7 @@ package io.agentsync.cli.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.cli.monitor.Snapshots;
 import io.agentsync.cli.render.list.ListReport;
 import io.agentsync.cli.render.list.SyncPointOrder;
 import io.agentsync.cli.text.ColorPolicy;
@@ -111,7 +112,7 @@ class RenderTest {
         .containsExactly(overdue, older);
     assertThat(SyncPointOrder.DEADLINE.sort(List.of(older, overdue), List.of(), NOW, true))
         .containsExactly(overdue, older);
-    ListReport list = new ListReport("/store", NOW, List.of(), List.of(overdue, older), List.of());
+    ListReport list = Snapshots.list("/store", NOW, List.of(), List.of(overdue, older));
     assertThat(list.table(new TextStyle(false, false, OptionalInt.empty())))
         .containsExactly(
             "Store: /store",
@@ -128,12 +129,11 @@ class RenderTest {
     Instant start = Instant.parse("2025-03-01T12:00:00.123456789Z");
     String json =
         JsonText.write(
-            new ListReport(
+            Snapshots.list(
                     "/s\u202e\u0085",
                     NOW,
                     List.of(),
-                    List.of(WaitStatus.barrier(waiting("p", start, start))),
-                    List.of())
+                    List.of(WaitStatus.barrier(waiting("p", start, start))))
                 .json());
     assertThat(json)
         .contains("\"startedAt\":\"2025-03-01T12:00:00.123Z\"")

@@ -8,6 +8,7 @@ import io.agentsync.cli.monitor.MonitorState;
 import io.agentsync.cli.monitor.MonitorView;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.monitor.ScreenSize;
+import io.agentsync.cli.monitor.Snapshots;
 import io.agentsync.cli.monitor.StoreChange;
 import io.agentsync.cli.monitor.ViewControls;
 import io.agentsync.cli.render.ProgressMark;
@@ -301,8 +302,7 @@ class GatherScreensTest {
     try (AgentSynchronizer sync =
         AgentSynchronizer.builder().store(directory.toString()).time(ScreenStore.TIME).build()) {
       StoreReport survey = InternalAccess.admin(sync).reports().survey();
-      return new PollResult.Snapshot(
-          ScreenStore.NOW, survey, List.of(), ProgressMark.NONE, Optional.empty());
+      return Snapshots.of(ScreenStore.NOW, survey, List.of(), ProgressMark.NONE, Optional.empty());
     }
   }
 }

@@ -13,7 +13,9 @@ import io.agentsync.cli.monitor.MonitorState;
 import io.agentsync.cli.monitor.MonitorView;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.monitor.ScreenSize;
+import io.agentsync.cli.monitor.Snapshots;
 import io.agentsync.cli.monitor.ViewControls;
+import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.testing.SituationClock;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.text.TextStyle;
@@ -300,8 +302,12 @@ final class LookalikeScreens {
 
   private PollResult snapshot(AgentSynchronizer observer, Optional<WaitDiagnosis> diagnosis) {
     Reports reports = InternalAccess.admin(observer).reports().inOnePass();
-    return new PollResult.Snapshot(
-        clock.now().wall(), reports.survey(), reports.agents().agents(), diagnosis);
+    return Snapshots.of(
+        clock.now().wall(),
+        reports.survey(),
+        reports.agents().agents(),
+        ProgressMark.NONE,
+        diagnosis);
   }
 
   private void show(String source, MonitorState state, ViewControls controls) {

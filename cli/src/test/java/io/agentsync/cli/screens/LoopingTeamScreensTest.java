@@ -9,8 +9,10 @@ import io.agentsync.cli.monitor.MonitorState;
 import io.agentsync.cli.monitor.MonitorView;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.monitor.ScreenSize;
+import io.agentsync.cli.monitor.Snapshots;
 import io.agentsync.cli.monitor.StoreChange;
 import io.agentsync.cli.monitor.ViewControls;
+import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.testing.TestStore;
 import io.agentsync.cli.testing.Tool;
 import io.agentsync.cli.testing.Tool.Ran;
@@ -58,8 +60,12 @@ class LoopingTeamScreensTest {
 
   private PollResult poll() {
     Reports reports = InternalAccess.admin(store.synchronizer()).reports();
-    return new PollResult.Snapshot(
-        Instant.now(), reports.survey(), reports.agents().agents(), Optional.empty());
+    return Snapshots.of(
+        Instant.now(),
+        reports.survey(),
+        reports.agents().agents(),
+        ProgressMark.NONE,
+        Optional.empty());
   }
 
   private static MonitorState monitor(PollResult first) {

@@ -11,12 +11,14 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
+import io.agentsync.model.report.Activities;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.PhasePosition;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
 import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.report.Team;
+import io.agentsync.model.report.Whereabouts;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
@@ -84,7 +86,16 @@ class RegistryNotesTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty());
-    AgentEntry agent = new AgentEntry(info, ScopedName.registryOf(worksIn), false, worksIn);
+    AgentEntry agent =
+        new AgentEntry(
+            info,
+            ScopedName.registryOf(worksIn),
+            false,
+            worksIn,
+            false,
+            false,
+            Optional.empty(),
+            Optional.empty());
     AgentActivity activity =
         new AgentActivity(
             id,
@@ -97,15 +108,12 @@ class RegistryNotesTest {
     ProgressMark progress =
         new ProgressMark(
             NOW,
-            Map.of(agent.name(), activity),
-            blockedAt.map(it -> Map.of(agent.name(), it)).orElse(Map.of()),
-            Map.of(),
-            Scope.NONE,
-            List.of(),
-            List.of(teams),
-            Set.of(),
-            Set.of(),
-            Sleeps.NONE);
+            new Activities(Map.of(agent.name(), activity), Sleeps.NONE),
+            new Whereabouts(
+                blockedAt.map(it -> Map.of(agent.name(), it)).orElse(Map.of()),
+                Map.of(),
+                List.of(),
+                List.of(teams)));
     return new RegistryReport(
         "store",
         NOW,

@@ -9,11 +9,11 @@ import io.agentsync.cli.monitor.MonitorState;
 import io.agentsync.cli.monitor.MonitorView;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.monitor.ScreenSize;
+import io.agentsync.cli.monitor.Snapshots;
 import io.agentsync.cli.monitor.ViewControls;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.render.diagnose.DiagnosesReport;
-import io.agentsync.cli.render.list.ListReport;
 import io.agentsync.cli.render.list.SyncPointOrder;
 import io.agentsync.cli.render.registry.RegistryReport;
 import io.agentsync.cli.testing.Page;
@@ -89,13 +89,12 @@ class ScreensTest {
       throws IOException {
     StoreReport survey = seen.report();
     Report list =
-        new ListReport(
+        Snapshots.list(
             STORE,
             ScreenStore.NOW,
             survey.all().causes(),
             SyncPointOrder.PROBLEMS.sort(
-                survey.points(), survey.all().causes(), ScreenStore.NOW, true),
-            List.of());
+                survey.points(), survey.all().causes(), ScreenStore.NOW, true));
     Report worst =
         new DiagnosesReport(
             STORE,

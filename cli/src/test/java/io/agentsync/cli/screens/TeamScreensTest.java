@@ -10,8 +10,8 @@ import io.agentsync.admin.Reports;
 import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.monitor.MonitorState;
 import io.agentsync.cli.monitor.MonitorView;
-import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.monitor.ScreenSize;
+import io.agentsync.cli.monitor.Snapshots;
 import io.agentsync.cli.monitor.ViewControls;
 import io.agentsync.cli.testing.AnswerSchema;
 import io.agentsync.cli.testing.SituationMaker;
@@ -113,7 +113,7 @@ class TeamScreensTest {
     MonitorState state =
         MonitorState.of("store")
             .take(
-                new PollResult.Snapshot(
+                Snapshots.of(
                     now,
                     reports.survey(),
                     agents,

@@ -19,6 +19,7 @@ import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -99,6 +100,7 @@ public record CanceledJob(Cancellation by) {
         findings,
         shown.size() > 1 ? List.of() : damage,
         problems,
-        Optional.empty());
+        Optional.empty(),
+        Map.of());
   }
 }

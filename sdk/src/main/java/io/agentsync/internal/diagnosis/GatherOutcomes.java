@@ -161,7 +161,8 @@ public record GatherOutcomes(GatherSnapshot gather, Scope scope, Audience audien
         List.of(),
         List.of(),
         List.of(),
-        Optional.empty());
+        Optional.empty(),
+        Map.of());
   }
 
   private Optional<RootCause> evidence(String worker, WorkerFailure failure) {

@@ -27,17 +27,13 @@ public record AgentEntry(
     boolean together,
     Optional<GuestApplication> application,
     Optional<GuestPlace> guest) {
-  public AgentEntry(AgentInfo info, Scope scope, boolean canceled, Scope worksIn) {
-    this(info, scope, canceled, worksIn, false, false, Optional.empty(), Optional.empty());
+
+  public AgentEntry with(AgentInfo other) {
+    return new AgentEntry(other, scope, canceled, worksIn, stopped, together, application, guest);
   }
 
-  public AgentEntry(AgentInfo info, Scope scope, boolean canceled) {
-    this(info, scope, canceled, scope);
-  }
-
-  /** Returns an agent outside any job. */
-  public static AgentEntry of(AgentInfo info) {
-    return new AgentEntry(info, Scope.NONE, false);
+  public AgentEntry workingIn(Scope other) {
+    return new AgentEntry(info, scope, canceled, other, stopped, together, application, guest);
   }
 
   /**

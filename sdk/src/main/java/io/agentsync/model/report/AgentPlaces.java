@@ -70,18 +70,7 @@ public final class AgentPlaces {
       if (covered.run().isEmpty() || belongsTo(agent, covered)) {
         ScopedName place = of(agent);
         boolean named = !place.scope().shortName(place.id()).equals(place.id());
-        selected.add(
-            named
-                ? new AgentEntry(
-                    agent.info(),
-                    agent.scope(),
-                    agent.canceled(),
-                    place.scope(),
-                    agent.stopped(),
-                    agent.together(),
-                    agent.application(),
-                    agent.guest())
-                : agent);
+        selected.add(named ? agent.workingIn(place.scope()) : agent);
       }
     }
     return selected;

@@ -31,17 +31,6 @@ public record WaitDiagnosis(
     unexplained = unexplained.stream().map(it -> it.toBuilder().at(point.name()).build()).toList();
   }
 
-  public WaitDiagnosis(
-      WaitStatus point,
-      List<Participant> participants,
-      List<Explanation> explanations,
-      List<HealthProblem> remarks,
-      List<HealthProblem> unexplained,
-      List<Problem> problems,
-      Optional<MissedGeneration> missed) {
-    this(point, participants, explanations, remarks, unexplained, problems, missed, Map.of());
-  }
-
   public SyncStatus status() {
     return point.status();
   }

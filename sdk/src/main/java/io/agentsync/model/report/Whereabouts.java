@@ -15,4 +15,7 @@ public record Whereabouts(
     Map<ScopedName, String> waiting,
     Map<ScopedName, Instant> arrivals,
     List<WaitStatus> gathers,
-    List<Team> teams) {}
+    List<Team> teams) {
+
+  public static final Whereabouts NONE = new Whereabouts(Map.of(), Map.of(), List.of(), List.of());
+}

@@ -21,6 +21,7 @@ import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -201,7 +202,8 @@ class ConfirmedCausesTest {
     JournalStore seen = remote ? new RemoteStore(store.scripted()).store() : store.scripted();
     StoreInspector inspector =
         new StoreInspector(StoreView.of(seen), SystemTime.INSTANCE, Audience.ANYONE);
-    StoreSurveyor surveyor = new StoreSurveyor(SystemTime.INSTANCE, Audience.ANYONE, inspector);
+    StoreSurveyor surveyor =
+        new StoreSurveyor(SystemTime.INSTANCE, Audience.ANYONE, inspector, Optional::empty);
     JobIndex jobs = new JobIndex(StoreView.of(seen), Scope.NONE);
     List<Explanation> causes =
         switch (read) {

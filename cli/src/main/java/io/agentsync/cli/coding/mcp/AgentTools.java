@@ -225,18 +225,7 @@ final class AgentTools {
         + text(
             "There are no sync points or agents yet.",
             problems,
-            new ListReport(
-                store,
-                now,
-                causes,
-                shown,
-                List.of(),
-                true,
-                shown,
-                true,
-                points.cleanedUp(),
-                points.quietTeams(),
-                List.of()),
+            new ListReport(store, now, points, causes, shown, true, true, Optional.empty()),
             new RegistryReport(
                 store, now, running, progress().ofAgents(running), Optional.empty(), List.of()));
   }

@@ -22,9 +22,9 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
-import io.agentsync.model.report.QuietTeam;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.ShownNames;
+import io.agentsync.model.report.StoreReport;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
@@ -38,34 +38,29 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /**
  * Sync points, one per line, in the {@link ListColumns}.
  *
+ * @param report has the sync points before any filter, among which short names have to be unique
  * @param causes why agents are waiting, or why their waits failed, the worst first
  * @param points the sync points to show, in order
- * @param problems what could not be read
  * @param summarize whether the table may summarize the ended sync points if there are many
- * @param all the sync points before any filter, among which short names have to be unique
  * @param sumsUpJobs whether one line stands for the completed stages of all jobs
- * @param cleanedUp the running teams whose phases a cleanup has removed
- * @param quiet the quiet teams, if the report has looked for them
- * @param recurring the problems of agents that keep failing, which no cause shows
+ * @param agent the agent to which the list is limited
  */
 public record ListReport(
     String store,
     Instant now,
+    StoreReport report,
     List<Explanation> causes,
     List<WaitStatus> points,
-    List<Problem> problems,
     boolean summarize,
-    List<WaitStatus> all,
     boolean sumsUpJobs,
-    List<Team> cleanedUp,
-    List<QuietTeam> quiet,
-    List<HealthProblem> recurring)
+    Optional<String> agent)
     implements Report {
 
   /** From this width on, the rows of jobs and runs keep their state, their name and their age. */
@@ -84,25 +79,32 @@ public record ListReport(
     "GEN", "ROUND", "LEFT", "SINCE", "STATE", "LEAD", "RUN", "JOB"
   };
 
-  /** Creates a report whose table summarizes the ended sync points if there are many. */
-  public ListReport(
-      String store,
-      Instant now,
-      List<Explanation> causes,
-      List<WaitStatus> points,
-      List<Problem> problems) {
-    this(store, now, causes, points, problems, true, points, true, List.of(), List.of(), List.of());
+  public List<Problem> problems() {
+    return report.unreadableOrDamaged();
+  }
+
+  /** Returns the problems of the agents that keep failing, unless a cause shows them. */
+  public List<HealthProblem> recurring() {
+    return report.besidesCauses().stream()
+        .filter(it -> it.isRecurring() && agent.orElse(it.id()).equals(it.id()))
+        .toList();
+  }
+
+  private List<Team> cleanedUp() {
+    return report.cleanedUp().stream()
+        .filter(it -> agent.isEmpty() || it.includes(agent.get()))
+        .toList();
   }
 
   /** Returns whether the table has nothing to show. */
   public boolean isEmpty() {
-    return points.isEmpty() && cleanedUp.isEmpty();
+    return points.isEmpty() && cleanedUp().isEmpty();
   }
 
   @Override
   public List<String> table(TextStyle ofTerminal) {
-    TextStyle style = ofTerminal.naming(ShownNames.of(all));
-    List<String> agents = CauseLines.ofAgents(recurring, style);
+    TextStyle style = ofTerminal.naming(ShownNames.of(report.points()));
+    List<String> agents = CauseLines.ofAgents(recurring(), style);
     if (isEmpty()) {
       return agents;
     }
@@ -111,17 +113,18 @@ public record ListReport(
       lines.addAll(agents);
       lines.add("");
     }
-    TeamLines teams = new TeamLines(all, cleanedUp, quiet, causes, now);
+    TeamLines teams = new TeamLines(report.points(), cleanedUp(), report.quietTeams(), causes, now);
     if (points.isEmpty()) {
       lines.addAll(teams.lines(style));
       return lines;
     }
     lines.addAll(teams.paragraph(style));
     BusyStore order = new BusyStore(points);
-    List<Explanation> news = new RoutineWaits(all, causes).otherCauses();
-    List<String> givenUp = new DesertionLines(points, ShortScopes.of(all, style), now).lines(style);
+    List<Explanation> news = new RoutineWaits(report.points(), causes).otherCauses();
+    List<String> givenUp =
+        new DesertionLines(points, ShortScopes.of(report.points(), style), now).lines(style);
     if (!news.isEmpty()) {
-      lines.addAll(new CauseSections(news, all, now, style).aboveList());
+      lines.addAll(new CauseSections(news, report.points(), now, style).aboveList());
     }
     lines.addAll(givenUp);
     if (!news.isEmpty() || !givenUp.isEmpty()) {
@@ -140,7 +143,8 @@ public record ListReport(
         style.wrap(
             style.plain(new StateCounts(points).sentence(new WaitingFor(points, causes), now))));
     GatherNotes notes =
-        new GatherNotes(store, WaitStatus.gathers(points), now, style, ShortScopes.of(all, style));
+        new GatherNotes(
+            store, WaitStatus.gathers(points), now, style, ShortScopes.of(report.points(), style));
     lines.addAll(isBrief(style) ? notes.counts() : notes.lines());
     return lines;
   }
@@ -264,19 +268,19 @@ public record ListReport(
   public List<JsonFields> jsonLines() {
     List<JsonFields> lines = new ArrayList<>();
     points.forEach(point -> lines.add(JsonFields.ofLine("syncPoint").all(ModelFields.json(point))));
-    problems.forEach(problem -> lines.add(ModelFields.line(problem)));
+    problems().forEach(problem -> lines.add(ModelFields.line(problem)));
     return lines;
   }
 
   @Override
   public Metrics metrics(Scope scope) {
-    return new Metrics(store, scope).ofSyncPoints(points, problems, now);
+    return new Metrics(store, scope).ofSyncPoints(points, problems(), now);
   }
 
   public JsonFields addTo(JsonFields answer) {
     // One after the other, as there may be very many.
     Iterable<JsonFields> each = () -> points.stream().map(ModelFields::json).iterator();
-    return answer.put("syncPoints", each).put("problems", ModelFields.json(problems));
+    return answer.put("syncPoints", each).put("problems", ModelFields.json(problems()));
   }
 
   private List<String> table(List<WaitStatus> shown, String[] dispensable, TextStyle style) {
@@ -286,7 +290,8 @@ public record ListReport(
             .map(alike -> new ListColumns.Row(alike, Tone.STRONG))
             .toList();
     Table table =
-        new ListColumns(points, waits, now, style, ShortScopes.of(all, style)).table(rows);
+        new ListColumns(points, waits, now, style, ShortScopes.of(report.points(), style))
+            .table(rows);
     if (style.width().orElse(0) >= ORDINARY_WIDTH
         && shown.stream().anyMatch(it -> it.scope().run().isPresent())) {
       return table.lines(style, DISPENSABLE_IN_RUNS);

@@ -108,18 +108,7 @@ public record RegistryReport(
     this(
         store,
         now,
-        agents.stream()
-            .map(it ->
-                new AgentEntry(
-                    it.info(),
-                    it.scope(),
-                    it.canceled(),
-                    it.scope(),
-                    it.stopped(),
-                    it.together(),
-                    it.application(),
-                    it.guest()))
-            .toList(),
+        agents.stream().map(it -> it.workingIn(it.scope())).toList(),
         progress,
         staleAfter,
         problems,
@@ -135,16 +124,7 @@ public record RegistryReport(
   public RegistryReport {
     agents =
         agents.stream()
-            .map(it ->
-                new AgentEntry(
-                    progress.around(it).withWait(it.info()),
-                    it.scope(),
-                    it.canceled(),
-                    it.worksIn(),
-                    it.stopped(),
-                    it.together(),
-                    it.application(),
-                    it.guest()))
+            .map(it -> it.with(progress.around(it).withWait(it.info())))
             .sorted(PROBLEMS_FIRST)
             .toList();
   }

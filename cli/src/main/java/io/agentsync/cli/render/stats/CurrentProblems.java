@@ -69,7 +69,11 @@ record CurrentProblems(StoreReport report, List<Explanation> causes, Instant now
 
   /** Lists the first few problems that a list of the sync points does not show. */
   List<String> besidesWaits(TextStyle style) {
-    return table(report.besidesCauses(), MOST_PROBLEMS, "stats --check", style);
+    return table(
+        report.besidesCauses().stream().filter(it -> !it.isRecurring()).toList(),
+        MOST_PROBLEMS,
+        "stats --check",
+        style);
   }
 
   /** Names the agents that others are waiting for, although that is not a problem yet. */

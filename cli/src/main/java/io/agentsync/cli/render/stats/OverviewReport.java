@@ -7,7 +7,6 @@ import io.agentsync.cli.render.list.ListReport;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
-import io.agentsync.model.report.HealthProblem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,15 +17,12 @@ public record OverviewReport(StatsReport stats, ListReport list, ProgressMark pr
 
   @Override
   public List<String> table(TextStyle style) {
-    List<String> lines = new ArrayList<>(list.table(style));
-    if (lines.isEmpty()) {
+    if (list.isEmpty()) {
       return stats.table(style);
     }
+    List<String> lines = new ArrayList<>(list.table(style));
     if (list.isBrief(style)) {
-      lines.addAll(
-          CauseLines.ofAgents(
-              stats.report().besidesCauses().stream().filter(HealthProblem::isRecurring).toList(),
-              style));
+
       lines.addAll(
           style.wrap(
               style.paint(

@@ -56,11 +56,6 @@ public final class StoreSurveyor {
   private final Supplier<Optional<String>> writeObstacle;
 
   /** Creates a surveyor that shares what an inspector remembers of the store. */
-  public StoreSurveyor(TimeSource time, Audience audience, StoreInspector inspector) {
-    this(time, audience, inspector, Optional::empty);
-  }
-
-  /** Creates a surveyor that also finds out whether agents can write to the store. */
   public StoreSurveyor(
       TimeSource time,
       Audience audience,
