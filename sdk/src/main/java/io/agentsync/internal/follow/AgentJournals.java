@@ -8,6 +8,7 @@ import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentRecord.Head;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Biography;
+import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
@@ -69,13 +70,31 @@ public enum AgentJournals implements JournalKind<AgentRecord, AgentState> {
   /** Returns what some journals of an agent, oldest first, tell about it. */
   public static Biography biography(JournalName agent, List<AgentState> journals) {
     return Biography.of(
-        agent.id(), SyncSpaces.scopeOf(agent.space()), journals, ProcessTable::life);
+        agent.id(),
+        SyncSpaces.scopeOf(agent.space()),
+        journals,
+        held -> ProcessTable.life(held.process().orElseThrow()));
   }
 
   /** Reads only the current journal of an agent. */
   public static Biography biography(StoreView store, JournalName agent) {
-    var current = new JournalReader<>(KIND, store).read(agent);
-    return biography(agent, current.isEmpty() ? List.of() : List.of(current.get().state()));
+    return biography(agent, current(store, agent));
+  }
+
+  /** Does the same, and lets sessions vouch for the processes that cannot be seen from here. */
+  public static Biography biography(StoreView store, JournalName agent, SignsOfLifeReader signs) {
+    return Biography.of(
+        agent.id(),
+        SyncSpaces.scopeOf(agent.space()),
+        current(store, agent),
+        held -> signs.probe(held).provenAlive() ? ProcessLife.RUNNING : ProcessLife.UNKNOWN);
+  }
+
+  private static List<AgentState> current(StoreView store, JournalName agent) {
+    return new JournalReader<>(KIND, store)
+        .read(agent)
+        .map(it -> List.of(it.state()))
+        .orElse(List.of());
   }
 
   /** Reads the archived journals of an agent too. */

@@ -30,14 +30,15 @@ public record Biography(String name, Scope scope, List<Start> starts) {
   /**
    * Reads the journals of an agent, oldest first.
    *
-   * @param processes is asked only where the records cannot tell a handover from a restart
+   * @param holders whether the process of a registration is running. It is asked only where the
+   *     records cannot tell a handover from a restart.
    */
   public static Biography of(
       String name,
       Scope scope,
       List<AgentState> journals,
-      Function<AgentProcess, ProcessLife> processes) {
-    return new Biography(name, scope, Starts.in(journals, processes));
+      Function<Registration, ProcessLife> holders) {
+    return new Biography(name, scope, Starts.in(journals, holders));
   }
 
   /** Adds what a probe has found: the agent, or that it no longer counts as registered. */
@@ -135,14 +136,11 @@ public record Biography(String name, Scope scope, List<Start> starts) {
     return low;
   }
 
-  /** Counts how often the agent has been started again after a time. */
+  /** Counts how often the agent has ended, and has been started again after a time. */
   public int restartsAfter(Instant time) {
     int restarts = 0;
-    for (int i = 1; i < starts.size(); i++) {
-      Start.Beginning beginning = starts.get(i).beginning();
-      if (beginning.at().wall().isAfter(time) && !beginning.equals(starts.get(i - 1).beginning())) {
-        restarts++;
-      }
+    for (int i = Math.max(1, countBy(time)); i < starts.size(); i++) {
+      restarts += starts.get(i - 1).ending() instanceof Ending.Replaced ? 0 : 1;
     }
     return restarts;
   }

@@ -127,6 +127,10 @@ public sealed interface Ending {
    */
   record Removed(Instant at, Optional<Failed> failure) implements Ending {}
 
-  /** The agent has moved on to another run, or has lost its name without proof of a death. */
-  record Replaced(Instant at) implements Ending {}
+  /**
+   * The agent has moved on to another run, or has lost its name without proof of a death.
+   *
+   * @param gone whether its process has ended by now, perhaps after a handover or with the code 0
+   */
+  record Replaced(Instant at, boolean gone) implements Ending {}
 }

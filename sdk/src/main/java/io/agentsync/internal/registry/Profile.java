@@ -66,11 +66,6 @@ public record Profile(
     return with(CLIENT, Optional.of(name));
   }
 
-  /** Returns whether the agent is a coding client, or a conversation in one. */
-  boolean isOfClient() {
-    return metadata.containsKey(CLIENT) || conversation().isPresent();
-  }
-
   /** Returns this profile for a process that the agent's command has left running. */
   public Profile detached() {
     return with(DETACHED, Optional.of("true"));

@@ -11,9 +11,10 @@ import java.util.Optional;
 
 /**
  * One start of an agent, until its deregistration, death or replacement. A start that works in
- * several runs has one of these for each run, all with the same beginning.
+ * several runs has one of these for each run.
  *
  * @param from when it began to work in this run
+ * @param heldSince since when its last process has held the agent. Stored alarms go by this time.
  * @param changes its records, without the one that ended it
  * @param end the record that ended it, which may be the first one of the next start
  * @param info what a probe has found, if the agent is still registered
@@ -21,15 +22,15 @@ import java.util.Optional;
 public record Start(
     Beginning beginning,
     Instant from,
+    Instant heldSince,
     List<Change> changes,
     Optional<Change> end,
     Ending ending,
     Optional<AgentInfo> info) {
 
   /**
-   * What identifies a start.
-   *
-   * @param op the operation ID of its first registration
+   * The latest registration with which a start may have begun its work, for those who must not miss
+   * a restart (SP-26, SP-28). It is the first one, unless a handover is not proven.
    */
   public record Beginning(Moment at, String op) {}
 
@@ -43,7 +44,13 @@ public record Start(
   /** Returns the start with only some of its records, and with what a probe has found then. */
   Start probed(List<Change> known, Optional<AgentInfo> agent) {
     return new Start(
-        beginning, from, known, Optional.empty(), Endings.probed(known.getLast(), agent), agent);
+        beginning,
+        from,
+        heldSince,
+        known,
+        Optional.empty(),
+        Endings.probed(known.getLast(), agent),
+        agent);
   }
 
   /** Returns whether no record has ended it. */
@@ -56,12 +63,6 @@ public record Start(
     return changes.getLast().held();
   }
 
-  /** Returns since when its last process has held the agent. Stored alarms go by this time. */
-  public Instant heldSince() {
-    Instant registered = last().since().wall();
-    return registered.isAfter(from) ? registered : from;
-  }
-
   /** Returns the last time at which the agent is known to have been running. */
   public Instant lastSign() {
     return ending.at();
@@ -71,6 +72,7 @@ public record Start(
   public Instant endedBy() {
     return switch (ending) {
       case Ending.Died _ when end.isPresent() -> end.get().at().wall();
+      case Ending.Replaced it when it.gone() -> end.orElseThrow().at().wall();
       case Ending.Removed it when it.failure().isPresent() -> it.failure().get().at();
       default -> ending.at();
     };

@@ -4,7 +4,6 @@ import io.agentsync.internal.registry.AgentState.Change;
 import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.internal.state.OperationWriters;
 import io.agentsync.model.AgentStatus;
-import io.agentsync.model.Moment;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,26 +15,31 @@ import org.jspecify.annotations.Nullable;
 /**
  * Divides the records of an agent into its starts. One start may register the agent many times: its
  * session may update the profile or reconnect, {@code exec} hands the agent to its command, and the
- * command may hand it to a child. {@link #isRestart} tells these from a new start (R-9).
+ * command may hand it to a child. {@link #succession} tells these from a new start (R-9).
  */
 final class Starts {
-  private final Function<AgentProcess, ProcessLife> processes;
-  private final Optional<Moment> presentSince;
+
+  /** How a registration follows the one that it replaces. */
+  private enum Succession {
+    CONTINUES,
+    /** In the records, a handover to a child looks like the takeover of a killed command. */
+    PROBABLY_CONTINUES,
+    RESTARTS
+  }
+
+  private final Function<Registration, ProcessLife> holders;
   private final List<Start> starts = new ArrayList<>();
   private final List<Change> open = new ArrayList<>();
   private Start.@Nullable Beginning beginning;
   private Instant from = Instant.MIN;
+  private Instant heldSince = Instant.MIN;
 
-  private Starts(List<AgentState> journals, Function<AgentProcess, ProcessLife> processes) {
-    this.processes = processes;
-    this.presentSince = journals.getLast().registration().map(Registration::since);
+  private Starts(Function<Registration, ProcessLife> holders) {
+    this.holders = holders;
   }
 
-  static List<Start> in(List<AgentState> journals, Function<AgentProcess, ProcessLife> processes) {
-    if (journals.isEmpty()) {
-      return List.of();
-    }
-    Starts fold = new Starts(journals, processes);
+  static List<Start> in(List<AgentState> journals, Function<Registration, ProcessLife> holders) {
+    Starts fold = new Starts(holders);
     journals.forEach(journal -> journal.changes().forEach(fold::accept));
     if (!fold.open.isEmpty()) {
       fold.close(Optional.empty(), Endings.unprobed(fold.open.getLast()));
@@ -45,33 +49,41 @@ final class Starts {
 
   private void accept(Change change) {
     Registration next = change.registration().orElse(null);
+    Change last = open.isEmpty() ? null : open.getLast();
     if (next == null || next.stopped()) {
-      if (!open.isEmpty()) {
-        close(Optional.of(change), departure(open.getLast(), change));
+      if (last != null) {
+        close(Optional.of(change), departure(last, change));
       }
       return;
     }
-    Change last = open.isEmpty() ? null : open.getLast();
     if (last == null) {
-      begin(next.since(), next);
-    } else if (isRestart(last.held(), next)) {
-      Instant at = last.at().wall();
-      // Only a command that has succeeded leaves its agent to a detached process.
-      Ending unproven =
-          last.held().profile().isDetached() ? new Ending.Finished(at) : new Ending.Replaced(at);
-      close(Optional.of(change), Endings.takenOver(last, provesDeath(last.held(), next), unproven));
-      begin(change.at(), next);
-    } else if (!next.run().equals(last.held().run())) {
-      Instant at = change.at().wall();
-      close(Optional.of(change), Endings.takenOver(last, false, new Ending.Replaced(at)));
-      from = at;
+      beginning = new Start.Beginning(next.since(), next.op());
+      from = next.since().wall();
+      heldSince = from;
+    } else {
+      follow(last, change);
     }
     open.add(change);
   }
 
-  private void begin(Moment at, Registration first) {
-    beginning = new Start.Beginning(at, first.op());
-    from = at.wall();
+  private void follow(Change last, Change change) {
+    Registration next = change.held();
+    Instant at = change.at().wall();
+    Succession succession = succession(last.held(), next);
+    boolean movesOn = !next.run().equals(last.held().run());
+    if (succession == Succession.RESTARTS) {
+      close(Optional.of(change), beforeRestart(last, next));
+      from = at;
+    } else if (movesOn) {
+      close(Optional.of(change), Endings.takenOver(last, false, new Ending.Replaced(at, false)));
+      from = at;
+    }
+    if (succession != Succession.CONTINUES) {
+      beginning = new Start.Beginning(change.at(), next.op());
+    }
+    if (movesOn || !next.since().equals(last.held().since())) {
+      heldSince = at;
+    }
   }
 
   private void close(Optional<Change> end, Ending ending) {
@@ -79,6 +91,7 @@ final class Starts {
         new Start(
             Objects.requireNonNull(beginning),
             from,
+            heldSince,
             List.copyOf(open),
             end,
             ending,
@@ -94,32 +107,31 @@ final class Starts {
         : Endings.deregistered(last, end);
   }
 
-  /** Returns whether a record begins a new start, although the agent has stayed registered. */
-  private boolean isRestart(Registration held, Registration next) {
-    if (next.since().equals(held.since())
-        && next.session().equals(held.session())
-        && AgentProcess.areSame(next.process(), held.process())) {
-      return isExecutedAgain(held, next);
-    } else if (held.profile().isDetached()) {
-      return true;
+  private Succession succession(Registration held, Registration next) {
+    boolean sameProcess = AgentProcess.areSame(next.process(), held.process());
+    if (sameProcess && next.session().equals(held.session()) && next.since().equals(held.since())) {
+      return isExecutedAgain(held, next) ? Succession.RESTARTS : Succession.CONTINUES;
     }
     AgentProcess holder = held.process().orElse(null);
+    boolean inSession = held.session().isPresent();
+    // A process keeps its operation IDs when it reconnects.
     boolean sameWriter = OperationWriters.areSame(held.op(), next.op());
-    if (held.session().isPresent()) {
-      // A process keeps its operation IDs when it reconnects, and no one else gets its agent.
-      return !sameWriter;
-    } else if (holder == null || held.status() == AgentStatus.ERROR) {
-      return true;
-    } else if (next.profile().isDetached() || (holder.starter() && sameWriter)) {
-      return false;
+    if (inSession && sameWriter) {
+      return Succession.CONTINUES;
+    } else if (holder == null
+        || (inSession && sameProcess)
+        || held.profile().isDetached()
+        || held.status() == AgentStatus.ERROR) {
+      return Succession.RESTARTS;
+    } else if ((holder.starter() && sameWriter) || (!inSession && next.profile().isDetached())) {
+      return Succession.CONTINUES;
     }
-    // In the records, the takeover of a killed command looks like a handover to its child. A
-    // session
-    // counts as that child, unless it still has the agent although the command is gone.
-    return switch (processes.apply(holder)) {
-      case OWN, RUNNING -> false;
-      case UNKNOWN -> next.session().isEmpty();
-      case GONE -> next.session().isEmpty() || presentSince.equals(Optional.of(next.since()));
+    return switch (holders.apply(held)) {
+      case OWN, RUNNING -> Succession.CONTINUES;
+      case GONE, UNKNOWN ->
+          !inSession && next.session().isPresent()
+              ? Succession.PROBABLY_CONTINUES
+              : Succession.RESTARTS;
     };
   }
 
@@ -130,22 +142,26 @@ final class Starts {
   private boolean isExecutedAgain(Registration held, Registration next) {
     return held.hasThrown()
         && next.status() != AgentStatus.ERROR
-        && (starts.isEmpty() || !open.getFirst().held().hasThrown());
+        && (starts.isEmpty() || open.stream().anyMatch(it -> !it.held().hasThrown()));
   }
 
-  /** Returns whether a restart proves that the process before it has died. */
-  private boolean provesDeath(Registration held, Registration next) {
-    AgentProcess successor = next.process().orElse(null);
-    if (!canDie(held)) {
-      return false;
-    } else if (held.session().isPresent() || (successor != null && successor.starter())) {
-      return true;
+  /** A session, or a command before the next {@code exec}, loses its agent only by dying. */
+  private Ending beforeRestart(Change last, Registration next) {
+    Registration held = last.held();
+    Instant at = last.at().wall();
+    boolean byExec = next.process().filter(AgentProcess::starter).isPresent();
+    if (held.profile().isDetached() && byExec) {
+      // Only a command that has succeeded leaves its agent to a detached process.
+      return Endings.takenOver(last, false, new Ending.Finished(at));
     }
-    // People close their coding clients without a word.
-    return successor != null
-        && next.session().isEmpty()
-        && !held.profile().isOfClient()
-        && processes.apply(held.process().orElseThrow()) == ProcessLife.GONE;
+    boolean dead = canDie(held) && (held.session().isPresent() || byExec);
+    boolean gone =
+        !dead
+            && canDie(held)
+            && next.process().isPresent()
+            && held.profile().conversation().isEmpty()
+            && holders.apply(held) == ProcessLife.GONE;
+    return Endings.takenOver(last, dead, new Ending.Replaced(at, gone));
   }
 
   /** Returns whether the agent is tied to a process, whose end would be its death. */

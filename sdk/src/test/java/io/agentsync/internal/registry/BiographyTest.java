@@ -85,21 +85,23 @@ class BiographyTest {
           exec pid                              | 1 Running
           exec detaches                         | 1 Running
           invisible exec java                   | 2 Running
-          java in-run update                    | 1 Replaced, 1 Running
+          deliver-to java                       | 1 Running
+          java in-run update                    | 1 Replaced, 3 Running
           # Restarts
           java returns update                   | 1 Finished, 3 Running
           java kill java                        | 1 Died*, 3 Running
           java kill rotation java               | 1 Died*, 4 Running
           java throws update works              | 1 Failed*, 4 Running
-          java throws in-run update works       | 1 Failed*, 1 Running
+          java throws in-run update works       | 1 Failed*, 4 Running
+          java throws in-run update works throws works | 1 Failed*, 4 Failed*, 7 Running
           exec exit-3 exec                      | 1 Failed*, 3 Running
           exec command-stops exec               | 1 Stopped, 3 Running
           exec kill exec                        | 1 Died*, 3 Running
-          exec kill java                        | 1 Replaced, 3 Running
-          exec detaches java                    | 1 Finished, 3 Running
-          pid kill pid                          | 1 Died*, 3 Running
-          invisible pid kill pid                | 2 Replaced, 4 Running
-          as-client pid kill pid                | 2 Replaced, 4 Running
+          deliver-to kill deliver-to            | 1 Died*, 3 Running
+          exec detaches kill exec               | 1 Finished, 4 Running
+          exec detaches java kill               | 1 Replaced, 3 Died*
+          pid kill pid                          | 1 Replaced, 3 Running
+          exec pid command-stops                | 1 Replaced, 2 Stopped
           unattended java                       | 1 Replaced, 2 Running
           """)
   void theRecordsTellTheStarts(String steps, String starts) {
@@ -109,6 +111,26 @@ class BiographyTest {
   @Test
   void anAgentThatWasNeverRegisteredHasNoStart() {
     assertThat(play("rotation").starts()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "exec java, 1",
+    "deliver-to java, 1",
+    "java reconnects, 1",
+    "java in-run update, 1",
+    "exec kill java, 3",
+    "exec kill java block-throws, 3",
+    "invisible exec java, 3"
+  })
+  void sp28_aReplayTakesAHandoverWithoutProofForARestart(String steps, long step) {
+    assertThat(play(steps).latest().beginning().at()).isEqualTo(at(step));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"exec java, 2", "java throws update works, 1", "java in-run update, 3"})
+  void aStoredAlarmKnowsAnAgentByItsLastHolderAndRun(String steps, long step) {
+    assertThat(play(steps).latest().heldSince()).isEqualTo(at(step).wall());
   }
 
   @Test
@@ -154,14 +176,14 @@ class BiographyTest {
         .map(it ->
             "%d %s%s"
                 .formatted(
-                    it.beginning().at().wall().getEpochSecond(),
+                    it.from().getEpochSecond(),
                     it.ending().getClass().getSimpleName(),
                     it.ending().isCrash() ? "*" : ""))
         .collect(Collectors.joining(", "));
   }
 
   private Biography play(String steps) {
-    for (String step : steps.split(" ")) {
+    for (String step : steps.split(" ", -1)) {
       second++;
       take(step);
     }
@@ -173,7 +195,8 @@ class BiographyTest {
     return agent.with(agent.registration().map(it -> it.info("a", signs(it), at(second))));
   }
 
-  private ProcessLife life(AgentProcess process) {
+  private ProcessLife life(Registration held) {
+    AgentProcess process = held.process().orElseThrow();
     if (!visible) {
       return ProcessLife.UNKNOWN;
     }
@@ -182,7 +205,9 @@ class BiographyTest {
 
   private SignsOfLife signs(Registration held) {
     if (held.session().isEmpty()) {
-      return held.process().map(it -> SignsOfLife.of(it, life(it))).orElse(SignsOfLife.NO_SESSION);
+      return held.process()
+          .map(it -> SignsOfLife.of(it, life(held)))
+          .orElse(SignsOfLife.NO_SESSION);
     }
     SessionLife life = sessionAlive ? SessionLife.ALIVE : SessionLife.DEAD;
     return new SignsOfLife(
@@ -192,7 +217,8 @@ class BiographyTest {
   private void take(String step) {
     switch (step) {
       case "in-run" -> profile = PROFILE.assigned(Optional.of(Assignment.in(Optional.of("r"))));
-      case "as-client" -> profile = PROFILE.inClient("codex");
+      case "deliver-to" ->
+          register(newWriter(), Optional.of(writer), Optional.of(newProcess()), profile);
       case "invisible" -> visible = false;
       case "java" -> inSession(newWriter());
       case "update" -> inSession(writer);
@@ -244,7 +270,6 @@ class BiographyTest {
   }
 
   private void inSession(String session) {
-    sessionAlive = true;
     register(writer, Optional.of(session), Optional.empty(), profile);
   }
 
@@ -254,6 +279,7 @@ class BiographyTest {
 
   private void register(
       String by, Optional<String> session, Optional<AgentProcess> process, Profile its) {
+    sessionAlive |= session.isPresent();
     AgentState agent = journals.getLast();
     Optional<String> replaces = agent.registration().map(Registration::op);
     Optional<Integer> slot = session.map(_ -> 0);

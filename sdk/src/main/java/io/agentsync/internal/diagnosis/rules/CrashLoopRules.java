@@ -39,10 +39,8 @@ final class CrashLoopRules {
 
   /** Applies if the agent has crashed several times during this wait, and has not recovered. */
   static Optional<Absence> keepsCrashing(MissingAgent agent, Absence own) {
-    List<Start> crashes = new ArrayList<>(ends(agent));
-    // A gather reports the exceptions of its own workers.
-    crashes.removeIf(
-        it -> !it.ending().isCrash() || (it.gather().isPresent() && it.thrown().isPresent()));
+    List<Start> crashes =
+        new ArrayList<>(ends(agent).stream().filter(CrashLoopRules::hasCrashed).toList());
     if (own.reason() instanceof Death death) {
       agent.lastStart().ifPresent(crashes::remove);
       int latest = isIdle(agent) ? 0 : 1;
@@ -82,6 +80,16 @@ final class CrashLoopRules {
     LastSign last = sign(exits.getLast());
     return restart(agent, own, exits)
         .map(start -> agent.warning(new ExitLoop(exits.size(), last, Optional.of(start))));
+  }
+
+  /**
+   * A gather reports the exceptions of its own workers. A process that is gone without having
+   * arrived has not done its work, whatever its exit code was.
+   */
+  private static boolean hasCrashed(Start start) {
+    return start.ending() instanceof Ending.Replaced it
+        ? it.gone()
+        : start.ending().isCrash() && (start.gather().isEmpty() || start.thrown().isEmpty());
   }
 
   /** {@code System.exit} may be intended, so it does not make a crash loop here. */

@@ -131,7 +131,7 @@ public final class JobTeammates {
   /** An outage is retried, but an agent with a damaged journal counts as unregistered. */
   private Optional<Teammate> readIfPossible(String agent, StoreView view, SignsOfLifeReader signs) {
     try {
-      Biography found = AgentJournals.biography(view, journalOf(agent));
+      Biography found = AgentJournals.biography(view, journalOf(agent), signs);
       return found.isEmpty() ? Optional.empty() : Optional.of(new Teammate(found, signs));
     } catch (StoreUnreachableException e) {
       throw e;

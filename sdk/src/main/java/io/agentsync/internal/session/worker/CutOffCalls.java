@@ -1,6 +1,7 @@
 package io.agentsync.internal.session.worker;
 
 import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.internal.syncpoint.Barrier;
@@ -58,9 +59,10 @@ final class CutOffCalls {
 
   /** An outage is retried, but a damaged registry must not fail a wait. */
   private boolean isReplaced(Arrive own) {
+    SignsOfLifeReader signs = new SignsOfLifeReader(context.store());
     try {
       return AgentJournals.biography(
-              StoreView.of(context.store()), AgentJournals.at(name, own.agent()))
+              StoreView.of(context.store()), AgentJournals.at(name, own.agent()), signs)
           .latestIfAny()
           .map(Start::beginning)
           .filter(it -> !context.ids().isOwn(it.op()) && !own.at().elapsedUntil(it.at()).isZero())
