@@ -7,6 +7,7 @@ import io.agentsync.cli.command.CommandTree;
 import io.agentsync.cli.invocation.Console;
 import io.agentsync.cli.invocation.Format;
 import io.agentsync.cli.invocation.GlobalOptions;
+import io.agentsync.cli.invocation.ProgressLine;
 import io.agentsync.cli.testing.Page;
 import java.io.IOException;
 import java.io.InputStream;
@@ -228,7 +229,8 @@ class PagesTest {
             StandardCharsets.UTF_8,
             Map.of(),
             Path.of(""),
-            Optional.empty()),
+            Optional.empty(),
+            new ProgressLine(nowhere, _ -> {})),
         options);
   }
 

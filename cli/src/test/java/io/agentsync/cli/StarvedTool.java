@@ -1,11 +1,13 @@
 package io.agentsync.cli;
 
 import io.agentsync.cli.invocation.Console;
+import io.agentsync.cli.invocation.ProgressLine;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,7 +33,8 @@ final class StarvedTool {
             StandardCharsets.UTF_8,
             Map.of(),
             Path.of(""),
-            Optional.empty());
+            Optional.empty(),
+            new ProgressLine(OutputStream.nullOutputStream(), _ -> {}));
     // Loads all classes before the descriptors run out, even those for failures.
     Main.run(console, "--store", args[0], "list", "-o", "plain");
     Main.run(console, "--store", args[0] + "/" + "too-long".repeat(40), "list");

@@ -3,6 +3,7 @@ package io.agentsync.admin;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.diagnosis.text.EndedAgentText;
 import io.agentsync.internal.inspect.health.AgentProblems;
+import io.agentsync.internal.inspect.health.RequiredAgents;
 import io.agentsync.model.Names;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.AgentTrouble;
@@ -26,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /**
  * Decides whether a store is healthy, from the facts about the store itself, its agents and its
@@ -82,11 +82,8 @@ public record HealthCheck(
   /**
    * Completes the list of problems, and decides which of them count. Failures of any age do,
    * because this knows nothing of later runs.
-   *
-   * @param missing finds the required agents that are not running, given the troubled ones
    */
-  StoreReport judge(
-      StoreReport found, Function<Map<ScopedName, AgentTrouble>, List<HealthProblem>> missing) {
+  StoreReport judge(StoreReport found, RequiredAgents finder) {
     List<AgentTrouble> agents = found.grouped().agents();
     Map<ScopedName, AgentTrouble> troubled = AgentProblems.byName(agents);
     List<HealthProblem> problems = new ArrayList<>(WaitProblems.in(found));
@@ -96,7 +93,8 @@ public record HealthCheck(
         .sorted(Comparator.comparing(it -> it.type() == HealthProblem.Type.FAILED_BLOCK))
         .map(AgentProblems::of)
         .forEach(problems::add);
-    problems.addAll(missing.apply(troubled));
+    problems.addAll(finder.missing(required, troubled));
+    problems.addAll(finder.missingCapabilities(capabilities, found));
     problems.addAll(found.problems());
     problems.sort(Comparator.comparing(it -> it.kind() != Kind.STORE));
     problems.replaceAll(this::rated);

@@ -142,7 +142,11 @@ public final class JobAdmin {
     records.requireNotCanceled("reopened");
     JobStages stages = new JobStages(reopening.store(), id);
     ReopenReport report =
-        reopening.run(gatherId.isPresent() ? Retry.NAMED : Retry.FAILED, gatherId, dryRun);
+        reopening.run(
+            gatherId.isPresent() ? Retry.NAMED : Retry.FAILED,
+            gatherId,
+            dryRun,
+            (id, gather) -> {});
     return new ReopenReport(
         id,
         dryRun,

@@ -1,10 +1,11 @@
 package io.agentsync.admin;
 
+import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.inspect.JobIndex;
 import io.agentsync.internal.inspect.jobs.JobStoryReader;
 import io.agentsync.internal.inspect.jobs.JobSummaryReader;
-import io.agentsync.internal.inspect.jobs.RunNames;
 import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.model.JobStatus;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Audience;
@@ -25,7 +26,6 @@ import java.util.function.Supplier;
 public final class JobReports {
   private final StoreView store;
   private final TimeSource time;
-  private final RunNames names;
   private final Supplier<JobIndex> jobs;
   private final Audience audience;
 
@@ -34,7 +34,6 @@ public final class JobReports {
     this.audience = audience;
     this.store = store;
     this.time = time;
-    this.names = new RunNames(store);
   }
 
   /** Returns what is running, or has ended at or after a time, even if it has been cleaned up. */
@@ -49,13 +48,16 @@ public final class JobReports {
 
   /** Returns whether the store or its history has a job or run of exactly this name. */
   public boolean exists(Scope scope) {
-    return names.exists(scope)
-        || (!scope.isJob() && new JobStoryReader(store, time, scope).hasAgents());
+    return scope.isJob()
+        ? JobJournals.isKnown(store, scope.id())
+        : !store.list(SyncSpaces.syncPoints(scope)).isEmpty()
+            || hasArchivedWaits(scope)
+            || new JobStoryReader(store, time, scope).hasAgents();
   }
 
   /** Reads the story of a job or run that {@link #exists}. */
   public JobStory read(Scope scope) {
-    return new JobStoryReader(store, time, scope).read();
+    return new JobStoryReader(store, time, scope).read(Set.of());
   }
 
   /** Like the other form, with all that is known of one agent, even of a former worker. */
@@ -64,7 +66,7 @@ public final class JobReports {
   }
 
   public boolean hasArchivedWaits(Scope scope) {
-    return names.hasArchivedWaits(scope);
+    return !store.archived(SyncSpaces.syncPoints(scope)).isEmpty();
   }
 
   /**
@@ -80,7 +82,9 @@ public final class JobReports {
     }
     for (Scope kind : kinds) {
       List<Scope> found =
-          names.all(kind.isJob()).stream().filter(it -> it.id().startsWith(typed.id())).toList();
+          JobIndex.allScopes(store, kind.isJob()).stream()
+              .filter(it -> it.id().startsWith(typed.id()))
+              .toList();
       if (!found.isEmpty()) {
         return found.size() > 1 || exists(found.get(0)) ? found : List.of();
       }
@@ -92,6 +96,9 @@ public final class JobReports {
   public List<String> similarTo(Scope typed) {
     return NearNames.of(
         typed.id(),
-        names.all(typed.isJob()).stream().filter(it -> !it.equals(typed)).map(Scope::id).toList());
+        JobIndex.allScopes(store, typed.isJob()).stream()
+            .filter(it -> !it.equals(typed))
+            .map(Scope::id)
+            .toList());
   }
 }

@@ -51,11 +51,13 @@ public final class Maintenance {
   }
 
   public List<Check> checkUp() {
-    return withStore(check().run(reports.registry(), context.scope(), this::removableSessions));
+    return withStore(
+        new StoreCheck(store, context.time())
+            .run(reports.registry(), context.scope(), this::removableSessions));
   }
 
   public List<Check> checkUpPlace() {
-    return withStore(check().place());
+    return withStore(new StoreCheck(store, context.time()).place());
   }
 
   /** Returns the script that creates the store, if its engine has one. */
@@ -178,9 +180,5 @@ public final class Maintenance {
                     .map(
                         advice -> context.audience().withStore(PlainAdvice.of(advice)).toString())))
         .toList();
-  }
-
-  private StoreCheck check() {
-    return new StoreCheck(store, SyncSpaces.SYNC_POINTS, context.time());
   }
 }

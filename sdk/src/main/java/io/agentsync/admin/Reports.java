@@ -3,6 +3,7 @@ package io.agentsync.admin;
 import io.agentsync.internal.alert.CheckResult;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.engine.WriteObstacles;
+import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.JobCache;
@@ -10,10 +11,8 @@ import io.agentsync.internal.inspect.JobIndex;
 import io.agentsync.internal.inspect.OperatorRepairs;
 import io.agentsync.internal.inspect.StoreInspector;
 import io.agentsync.internal.inspect.SurveyFiles;
-import io.agentsync.internal.inspect.health.FinishedAgents;
 import io.agentsync.internal.inspect.health.LaterSuccesses;
 import io.agentsync.internal.inspect.health.RequiredAgents;
-import io.agentsync.internal.inspect.health.RequiredCapabilities;
 import io.agentsync.internal.inspect.health.StoreSurveyor;
 import io.agentsync.internal.inspect.health.VanishedFailures;
 import io.agentsync.internal.synchronizer.ScopeContext;
@@ -60,7 +59,6 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Reads the reports on a run, a job or a whole store, and repairs single waits. Each cause has its
@@ -210,8 +208,8 @@ public final class Reports {
         found,
         found.grouped().agents().stream().filter(it -> !check.hasForgotten(it)).toList(),
         unreadable,
-        (since, problems) -> new VanishedFailures(index(), time, since).withRuns(found, problems),
-        new FinishedAgents(index().view(), time)::among);
+        (since, problems) -> new VanishedFailures(index(), time, since, problems).besides(found),
+        agents -> new Registries(index().view(), time).finishedAmong(agents));
   }
 
   /**
@@ -359,16 +357,7 @@ public final class Reports {
   /** Adds the verdict to what a pass has found. In one run or job, no failure is forgotten. */
   private StoreReport judge(HealthCheck check, StoreReport found) {
     Scope scope = context.scope();
-    RequiredAgents required = new RequiredAgents(index().view(), time, scope);
-    RequiredCapabilities capable = new RequiredCapabilities(index().view(), time, scope);
-    StoreReport judged =
-        check.judge(
-            found,
-            troubled ->
-                Stream.concat(
-                        required.missing(check.required(), troubled).stream(),
-                        capable.missing(check.capabilities(), found).stream())
-                    .toList());
+    StoreReport judged = check.judge(found, new RequiredAgents(index().view(), time, scope));
     Predicate<HealthProblem> isOld = it -> it.counts() && check.isOld(it.endedAt());
     return scope.run().isEmpty() && judged.problems().stream().anyMatch(isOld)
         ? new LaterSuccesses(index(), found.points()).forget(judged, isOld)

@@ -16,6 +16,7 @@ import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.registry.ActivityRecord.Arrived;
 import io.agentsync.internal.registry.ActivityRecord.Rejected;
 import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentActivity;
@@ -28,6 +29,8 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Proposal;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.ThreadEvidence;
+import io.agentsync.model.report.Sleeps;
+import io.agentsync.model.text.Scope;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -114,7 +117,14 @@ class ActivityTest {
   private void sample(boolean progressing) {
     write(
         new ActivitySample(
-            now(), progressing, 0, Duration.ZERO, Optional.of(THREAD), Optional.empty()));
+            Sleeps.wallOnly(now()),
+            progressing,
+            0,
+            Duration.ZERO,
+            Optional.of(THREAD),
+            Optional.empty(),
+            false,
+            false));
   }
 
   private void write(ActivitySample sample) {
@@ -183,7 +193,7 @@ class ActivityTest {
     doing("asking");
     sync.meet("p", "a", Set.of("a"));
 
-    assertThat(ActivityJournals.agents(store)).isEmpty();
+    assertThat(ActivityJournals.agents(StoreView.of(store), Scope.NONE)).isEmpty();
   }
 
   @Test
@@ -200,7 +210,7 @@ class ActivityTest {
   void anArrivalOfAnAgentThatIsNotRegisteredLeavesNoActivity() {
     sync.arrive("p", "b", Set.of("c"), SyncOptions.none());
 
-    assertThat(ActivityJournals.agents(store)).isEmpty();
+    assertThat(ActivityJournals.agents(StoreView.of(store), Scope.NONE)).isEmpty();
   }
 
   @Test
@@ -236,7 +246,16 @@ class ActivityTest {
   void theLongestEarlierStepIsTheLongerOfTheSampledAndTheReported() {
     time.advance(ofSeconds(19));
     doing("step");
-    write(new ActivitySample(now(), false, 5, ofSeconds(7), Optional.empty(), Optional.empty()));
+    write(
+        new ActivitySample(
+            Sleeps.wallOnly(now()),
+            false,
+            5,
+            ofSeconds(7),
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            false));
 
     assertThat(activity().longestEarlierStep()).hasValue(ofSeconds(20));
   }
@@ -245,7 +264,16 @@ class ActivityTest {
   void theSampleOfAThreadLeavesWaitsOutOfTheLongestEarlierStep() {
     time.advance(Duration.ofMinutes(10));
     doing("the step after a long wait");
-    write(new ActivitySample(now(), false, 5, ofSeconds(7), Optional.of(THREAD), Optional.empty()));
+    write(
+        new ActivitySample(
+            Sleeps.wallOnly(now()),
+            false,
+            5,
+            ofSeconds(7),
+            Optional.of(THREAD),
+            Optional.empty(),
+            false,
+            false));
 
     assertThat(activity().longestEarlierStep()).hasValue(ofSeconds(7));
   }
@@ -294,7 +322,15 @@ class ActivityTest {
         .write(
             AgentJournals.of("b"),
             since,
-            new ActivitySample(since, true, 0, Duration.ZERO, Optional.empty(), Optional.empty()));
+            new ActivitySample(
+                Sleeps.wallOnly(since),
+                true,
+                0,
+                Duration.ZERO,
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                false));
     time.advance(ofSeconds(10));
     Instant heard = at(() -> registry.heartbeat("b"));
     time.advance(ofSeconds(30));
@@ -316,7 +352,7 @@ class ActivityTest {
   void theActivityAtAnEarlierTimeHasNoLaterEvidence() {
     Instant before = at(() -> {});
     sample(false);
-    ActivityReader reader = new ActivityReader(store, time);
+    ActivityReader reader = new ActivityReader(store, time, Scope.NONE);
 
     assertThat(
             reader
@@ -330,7 +366,7 @@ class ActivityTest {
 
   @Test
   void aReaderNoticesANewSample_butNoHeartbeat() {
-    ActivityReader reader = new ActivityReader(store, time);
+    ActivityReader reader = new ActivityReader(store, time, Scope.NONE);
     reader.read("a");
     registry.heartbeat("a");
     assertThat(reader.areUnchanged()).isTrue();
@@ -424,7 +460,7 @@ class ActivityTest {
                   return method.invoke(store, arguments);
                 });
 
-    assertThat(new ActivityReader(counting, time).readAll(ids)).hasSize(50);
+    assertThat(new ActivityReader(counting, time, Scope.NONE).readAll(ids)).hasSize(50);
     assertThat(opened).filteredOn(name -> name.contains("activity")).hasSizeBetween(1, 10);
   }
 }

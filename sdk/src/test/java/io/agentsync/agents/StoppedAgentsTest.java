@@ -17,6 +17,7 @@ import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ProcessEvidence.Blocked;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.Sleeps;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -138,7 +139,14 @@ class StoppedAgentsTest {
     ProcessEvidence processes =
         new ProcessEvidence(working, Duration.ofSeconds(1), 0, 0, 0, List.of(python), false);
     return new ActivitySample(
-        registered, working, 0, Duration.ZERO, Optional.empty(), Optional.of(processes));
+        Sleeps.wallOnly(registered),
+        working,
+        0,
+        Duration.ZERO,
+        Optional.empty(),
+        Optional.of(processes),
+        false,
+        false);
   }
 
   private void write(ActivitySample sample) {

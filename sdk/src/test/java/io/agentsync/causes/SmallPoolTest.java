@@ -12,6 +12,7 @@ import io.agentsync.model.Durability;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.ThreadEvidence.State;
+import io.agentsync.model.report.Sleeps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -40,7 +41,14 @@ class SmallPoolTest extends BlameTestBase {
               AgentJournals.of(agent),
               since,
               new ActivitySample(
-                  since, false, 0, Duration.ZERO, Optional.of(thread), Optional.empty()));
+                  Sleeps.wallOnly(since),
+                  false,
+                  0,
+                  Duration.ZERO,
+                  Optional.of(thread),
+                  Optional.empty(),
+                  false,
+                  false));
     }
   }
 

@@ -12,6 +12,7 @@ import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.Sleeps;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
@@ -221,7 +222,15 @@ class JobAdviceTest extends SyncJobTestBase {
             Optional.empty(),
             0);
     ActivitySample stall =
-        new ActivitySample(began, false, 0, Duration.ZERO, Optional.of(thread), Optional.empty());
+        new ActivitySample(
+            Sleeps.wallOnly(began),
+            false,
+            0,
+            Duration.ZERO,
+            Optional.of(thread),
+            Optional.empty(),
+            false,
+            false);
     Contexts.of(sync)
         .handle()
         .session()

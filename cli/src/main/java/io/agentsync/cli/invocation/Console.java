@@ -44,30 +44,6 @@ public record Console(
     Optional<TimeSource> time,
     ProgressLine progress) {
 
-  /** Creates a console that never draws its progress line. */
-  public Console(
-      InputStream in,
-      OutputStream out,
-      OutputStream err,
-      boolean outIsTerminal,
-      boolean errIsTerminal,
-      Charset charset,
-      Map<String, String> environment,
-      Path directory,
-      Optional<TimeSource> time) {
-    this(
-        in,
-        out,
-        err,
-        outIsTerminal,
-        errIsTerminal,
-        charset,
-        environment,
-        directory,
-        time,
-        new ProgressLine(err, line -> {}));
-  }
-
   /**
    * Returns the console of this process. Unlike {@code System.out}, its streams report failures.
    */

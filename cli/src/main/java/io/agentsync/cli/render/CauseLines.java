@@ -73,11 +73,6 @@ public final class CauseLines {
   }
 
   /** Returns the cause, with the number of agents that it holds up and for how long. */
-  public static String headline(Explanation found, Instant now, TextStyle style) {
-    return headline(found, ShortScopes.NONE, now, style);
-  }
-
-  /** Returns the same with the short name of its job or run. */
   public static String headline(
       Explanation found, ShortScopes scopes, Instant now, TextStyle style) {
     Scope scope = found.scope();

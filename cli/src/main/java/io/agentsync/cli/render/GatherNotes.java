@@ -29,10 +29,6 @@ public record GatherNotes(
   private static final String INDENT = "  ";
   private static final int MOST_NAMES = 4;
 
-  public GatherNotes(String store, List<WaitStatus> gathers, Instant now, TextStyle style) {
-    this(store, gathers, now, style, ShortScopes.NONE);
-  }
-
   /** Counts the gathers that {@link #lines} describes, for a screen that has no room for more. */
   public List<String> counts() {
     Map<String, Integer> numbers = new LinkedHashMap<>();

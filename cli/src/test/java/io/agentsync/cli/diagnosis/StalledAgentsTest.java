@@ -13,6 +13,7 @@ import io.agentsync.model.Durability;
 import io.agentsync.model.ManualTime;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ThreadEvidence;
+import io.agentsync.model.report.Sleeps;
 import io.agentsync.testing.StoredCauses;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,7 +69,15 @@ class StalledAgentsTest {
           .write(
               AgentJournals.of("w"),
               started,
-              new ActivitySample(started, progressing, 0, Duration.ZERO, thread, processes));
+              new ActivitySample(
+                  Sleeps.wallOnly(started),
+                  progressing,
+                  0,
+                  Duration.ZERO,
+                  thread,
+                  processes,
+                  false,
+                  false));
     }
     time.advance(Duration.ofSeconds(6));
   }

@@ -28,6 +28,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Sleeps;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -125,7 +126,14 @@ final class ScreenStore {
     sample(
         id,
         new ActivitySample(
-            at(250).wall(), false, 0, Duration.ZERO, Optional.of(thread), Optional.empty()));
+            Sleeps.wallOnly(at(250).wall()),
+            false,
+            0,
+            Duration.ZERO,
+            Optional.of(thread),
+            Optional.empty(),
+            false,
+            false));
   }
 
   private void workingAgent(String id) {
@@ -135,7 +143,14 @@ final class ScreenStore {
     sample(
         id,
         new ActivitySample(
-            at(240).wall(), true, 0, Duration.ZERO, Optional.empty(), Optional.of(processes)));
+            Sleeps.wallOnly(at(240).wall()),
+            true,
+            0,
+            Duration.ZERO,
+            Optional.empty(),
+            Optional.of(processes),
+            false,
+            false));
   }
 
   private void sample(String id, ActivitySample sample) {
@@ -164,7 +179,8 @@ final class ScreenStore {
                 Optional.of(action),
                 Optional.empty(),
                 Optional.empty(),
-                at(ago)),
+                at(ago),
+                Optional.empty()),
             new AgentRecord.Heartbeat(id + "-heartbeat", id, at(3)));
     try (Journal journal = store.create(AgentJournals.of(id))) {
       journal.append(records.stream().map(AgentRecordCodec::encode).toList());

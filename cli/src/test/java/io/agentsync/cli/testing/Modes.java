@@ -3,6 +3,7 @@ package io.agentsync.cli.testing;
 import io.agentsync.cli.command.CommandTree;
 import io.agentsync.cli.invocation.Console;
 import io.agentsync.cli.invocation.GlobalOptions;
+import io.agentsync.cli.invocation.ProgressLine;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,8 @@ public final class Modes {
             StandardCharsets.UTF_8,
             Map.of(),
             Path.of(""),
-            Optional.empty());
+            Optional.empty(),
+            new ProgressLine(nowhere, _ -> {}));
     return CommandTree.of(console, new GlobalOptions());
   }
 

@@ -2,6 +2,7 @@ package io.agentsync.cli.testing;
 
 import io.agentsync.cli.Main;
 import io.agentsync.cli.invocation.Console;
+import io.agentsync.cli.invocation.ProgressLine;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
 import java.io.ByteArrayInputStream;
@@ -137,7 +138,17 @@ public record Tool(
   private Ran run(InputStream in, OutputStream out, String[] args, ByteArrayOutputStream kept) {
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     Console console =
-        new Console(in, out, err, terminal, terminal, charset, environment, directory, time);
+        new Console(
+            in,
+            out,
+            err,
+            terminal,
+            terminal,
+            charset,
+            environment,
+            directory,
+            time,
+            new ProgressLine(err, _ -> {}));
     int code = Main.run(console, args);
     // Formats for programs are always UTF-8. Tests with an ASCII terminal only print ASCII.
     return new Ran(

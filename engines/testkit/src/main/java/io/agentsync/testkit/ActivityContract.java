@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.internal.follow.ActivityJournals;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentActivity;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -33,7 +35,7 @@ public interface ActivityContract extends StoreOfTest {
     try (SampleWriter writer = new SampleWriter(location(), "a")) {
       List.of("one", "one", "two", "two", "two").forEach(writer::write);
 
-      assertThat(ActivityJournals.read(writer.store(), "a")).hasSize(2);
+      assertThat(ActivityJournals.read(StoreView.of(writer.store()), Scope.NONE, "a")).hasSize(2);
     }
   }
 
@@ -62,7 +64,7 @@ public interface ActivityContract extends StoreOfTest {
       assertThat(operator.registry().cleanupStaleAgents(Duration.ZERO)).isOne();
 
       JournalStore store = writer.store();
-      assertThat(ActivityJournals.agents(store)).isEmpty();
+      assertThat(ActivityJournals.agents(StoreView.of(store), Scope.NONE)).isEmpty();
       assertThat(store.archived(ActivityJournals.SPACE)).isEmpty();
     }
   }

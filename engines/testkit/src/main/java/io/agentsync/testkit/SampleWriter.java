@@ -10,6 +10,7 @@ import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Durability;
 import io.agentsync.model.ThreadEvidence;
+import io.agentsync.model.report.Sleeps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -63,7 +64,14 @@ final class SampleWriter implements AutoCloseable {
         AgentJournals.of(agent),
         registeredAt,
         new ActivitySample(
-            registeredAt, false, 0, Duration.ZERO, Optional.of(thread(thread)), Optional.empty()));
+            Sleeps.wallOnly(registeredAt),
+            false,
+            0,
+            Duration.ZERO,
+            Optional.of(thread(thread)),
+            Optional.empty(),
+            false,
+            false));
   }
 
   /** Returns the thread's name in the sample that has caused the first rotation. */

@@ -3,6 +3,7 @@ package io.agentsync.internal.agent;
 import static io.agentsync.internal.agent.Failures.inSpiteOf;
 
 import io.agentsync.internal.command.CommandFailure;
+import io.agentsync.internal.delivery.DelayedWrites;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.GuestDroppedException;
 import io.agentsync.internal.session.AgentLease;
@@ -144,7 +145,14 @@ public final class AgentExecution {
     ofGathers.add(need);
     try {
       return new WorkerBlock(
-              owner, gatherId, agent.name(), need, thrown -> failureOfWorker(thrown, need))
+              owner,
+              gatherId,
+              agent.name(),
+              agent.name(),
+              agent.name(),
+              need,
+              new DelayedWrites(),
+              thrown -> failureOfWorker(thrown, need))
           .run(work::call);
     } finally {
       ofGathers.remove(need);

@@ -1,6 +1,7 @@
 package io.agentsync.internal.agent;
 
 import io.agentsync.internal.barrier.PhaseWaits;
+import io.agentsync.internal.delivery.DelayedWrites;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.session.AgentLease;
 import io.agentsync.internal.session.StoreHandle;
@@ -108,7 +109,9 @@ public final class JoinedAgent {
             .admit(handle.workers().ofThisThread())
             .orElseThrow(() -> handle.refusal("Worker " + name))) {
       JoinedAgent worker = join(owner, name, role, capabilities, Optional.of(gatherId));
-      WorkerBlock work = new WorkerBlock(owner, gatherId, name, worker.need, worker::failure);
+      WorkerBlock work =
+          new WorkerBlock(
+              owner, gatherId, name, name, name, worker.need, new DelayedWrites(), worker::failure);
       return worker.<Delivery, E>runAndClose(me -> work.<E>run(() -> me.returned(block.call(me))));
     }
   }

@@ -7,7 +7,6 @@ import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
-import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.machine.ProcessProbe;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.machine.ProcessUsage;
@@ -22,6 +21,7 @@ import io.agentsync.internal.sampling.CommandSampler;
 import io.agentsync.internal.sampling.Survivors;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.synchronizer.EnvironmentVariables;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -302,9 +302,8 @@ public final class StartedCommands {
     @Override
     public Optional<Instant> lastHeartbeat() {
       Optional<Registration> held =
-          new JournalReader<>(AgentJournals.KIND, store)
-              .read(agent)
-              .flatMap(reading -> reading.state().registration())
+          AgentJournals.read(StoreView.of(store), agent)
+              .registration()
               .filter(it -> it.session().isEmpty() || it.process().isPresent());
       Optional<Instant> first = since.or(() -> held.map(it -> it.since().wall()));
       since = first;

@@ -35,15 +35,6 @@ public record WorkerBlock(
     DelayedWrites delays,
     Function<Throwable, Optional<AgentFailure>> failure) {
 
-  WorkerBlock(
-      ScopeContext context,
-      String gatherId,
-      String worker,
-      Need need,
-      Function<Throwable, Optional<AgentFailure>> failure) {
-    this(context, gatherId, worker, worker, worker, need, new DelayedWrites(), failure);
-  }
-
   private static final Logger LOG = LoggerFactory.getLogger(WorkerBlock.class);
 
   public interface Work<E extends Exception> {

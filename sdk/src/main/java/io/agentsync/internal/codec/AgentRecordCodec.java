@@ -62,7 +62,7 @@ public final class AgentRecordCodec {
     if (tooLong(bytes, record)) {
       if (record instanceof StatusChange it && !it.detail().isEmpty()) {
         // The record repeats the agent's proposal, which may leave no room for the detail.
-        return encode(it.with(ErrorDetail.NONE));
+        return encode(it.failing(ErrorDetail.NONE, it.stopped()));
       }
       throw new InvalidRequestException(
           "The agent's registry record would be %d bytes long, but the limit is 64 KiB. Use fewer capabilities or less metadata."
@@ -288,7 +288,7 @@ public final class AgentRecordCodec {
   }
 
   private static void head(FieldWriter out, Head it) {
-    out.head(it.epoch(), it.after());
+    out.head(FieldWriter.VERSION, it.epoch(), it.after());
     if (it.registration().isPresent()) {
       registration(out.begin("registration"), it.registration().get());
       out.end();

@@ -107,10 +107,6 @@ final class FieldWriter extends ValueWriter {
     return this;
   }
 
-  FieldWriter head(long epoch, long after) {
-    return head(VERSION, epoch, after);
-  }
-
   FieldWriter head(long version, long epoch, long after) {
     return put("kind", HEAD).put("version", version).put("epoch", epoch).put("after", after);
   }

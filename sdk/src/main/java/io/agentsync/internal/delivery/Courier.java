@@ -388,7 +388,9 @@ public final class Courier {
             failure.exception(),
             failure.exitCode(),
             failure.cause());
-    Content content = new Content(Optional.empty(), 0, Optional.of(given.with(stored)), detail);
+    Content content =
+        new Content(
+            Optional.empty(), 0, Optional.of(given.with(stored)), detail, false, Origin.NONE);
     return route.arrivals().attempt(id, worker, () -> send(content));
   }
 

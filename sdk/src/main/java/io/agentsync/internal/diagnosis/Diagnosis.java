@@ -5,9 +5,12 @@ import static io.agentsync.model.text.Phrases.others;
 import static io.agentsync.model.text.Phrases.time;
 
 import io.agentsync.internal.diagnosis.facts.Facts;
-import io.agentsync.internal.diagnosis.rules.MissedGenerations;
+import io.agentsync.internal.diagnosis.rules.LatecomerRules;
+import io.agentsync.internal.diagnosis.rules.Present;
 import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.model.AgentStatus;
 import io.agentsync.model.CauseKind;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Names;
 import io.agentsync.model.Participant;
@@ -26,15 +29,18 @@ import io.agentsync.model.text.CauseTraits.Trait;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Text;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -48,6 +54,12 @@ public final class Diagnosis {
   private static final Set<String> COVERED_BY_ANY_CAUSE = Set.of("ended-badly", "damaged-records");
 
   static final String MISSING = "missing-agents";
+
+  /**
+   * Limits the error details, each of which takes a read of an agent's history. A gather's own come
+   * with its journal.
+   */
+  private static final int MOST_FROM_REGISTRY = 10;
 
   private Diagnosis() {}
 
@@ -136,8 +148,8 @@ public final class Diagnosis {
         findings,
         findings.stream().filter(it -> !explained.contains(it.code())).toList(),
         problems,
-        MissedGenerations.before(facts),
-        FailedAgents.details(facts, causes));
+        LatecomerRules.missedGeneration(facts),
+        errorDetails(facts, causes));
   }
 
   /** Returns one finding for each code, the worst first. */
@@ -332,5 +344,49 @@ public final class Diagnosis {
     Set<String> failed = gather.map(it -> it.failures().keySet()).orElse(Set.of());
     return cause.kind() == CauseKind.DAMAGED
         || (!cause.over() && !Collections.disjoint(failed, cause.agents()));
+  }
+
+  /**
+   * Returns the error details as they were when the wait ended, even if an agent has run again
+   * since.
+   */
+  private static Map<String, ErrorDetail> errorDetails(Facts facts, List<Explanation> causes) {
+    Map<String, ErrorDetail> details =
+        new TreeMap<>(facts.gather().map(it -> it.queries().errorDetails()).orElse(Map.of()));
+    Set<String> agents = new LinkedHashSet<>();
+    for (Explanation cause : causes) {
+      if (cause.kind() == CauseKind.DIED || cause.kind() == CauseKind.FAILED) {
+        agents.addAll(cause.agents());
+      }
+    }
+    // A wait that has ended has at most one cause, although other agents may have failed too.
+    if (!facts.status().open() && (facts.scope().isJob() || !agents.isEmpty())) {
+      agents.addAll(facts.status().missing());
+    }
+    facts.gather().ifPresent(gather -> agents.removeAll(gather.arrived()));
+    Instant end = facts.status().endedAt().orElse(Instant.MAX);
+    agents.stream()
+        .filter(agent -> mayHaveFailed(facts, agent, end))
+        .limit(MOST_FROM_REGISTRY)
+        .forEach(agent -> details.put(agent, facts.registry().errorDetail(agent, end)));
+    details.values().removeIf(ErrorDetail::isEmpty);
+    Set<String> missing = new LinkedHashSet<>();
+    causes.forEach(cause -> missing.addAll(cause.agents()));
+    missing.addAll(facts.status().missing());
+    missing.removeAll(facts.shown().arrived());
+    missing.removeAll(details.keySet());
+    missing.stream()
+        .limit(MOST_FROM_REGISTRY)
+        .forEach(agent -> details.put(agent, facts.registry().printed(agent, end)));
+    details.values().removeIf(ErrorDetail::isEmpty);
+    return details;
+  }
+
+  private static boolean mayHaveFailed(Facts facts, String agent, Instant end) {
+    return facts
+        .registry()
+        .agent(agent)
+        .map(it -> it.status() == AgentStatus.ERROR || Present.hasStartedSince(end, it))
+        .orElse(true);
   }
 }

@@ -118,18 +118,8 @@ final class EarlierRegistry implements Facts.Registry {
   }
 
   @Override
-  public boolean isStopped(AgentInfo agent) {
-    return false;
-  }
-
-  @Override
   public Set<String> names() {
     return now.names();
-  }
-
-  @Override
-  public List<AgentInfo> proposing() {
-    return List.of();
   }
 
   @Override

@@ -232,6 +232,19 @@ public final class Registries {
     return in(agent.scope()).biography(agent.id());
   }
 
+  /** Returns the agents that have left after finishing their work, each with its last start. */
+  public Map<ScopedName, Instant> finishedAmong(Set<ScopedName> agents) {
+    prefetch(agents);
+    Map<ScopedName, Instant> finished = new HashMap<>();
+    for (ScopedName agent : agents) {
+      biography(agent)
+          .latestIfAny()
+          .filter(it -> it.hasLeft() && it.ending().isDone() && it.reportedError().isEmpty())
+          .ifPresent(it -> finished.put(agent, it.heldSince()));
+    }
+    return finished;
+  }
+
   /** See {@link AgentFacts#lastSign}. */
   public Moment lastSign(ScopedName agent, Start start) {
     return in(agent.scope()).lastSign(agent.id(), start);

@@ -49,10 +49,6 @@ public final class ActivityJournals {
   }
 
   /** Returns the sorted IDs of the agents that have a journal, or only a tombstone. */
-  public static Set<String> agents(JournalStore store) {
-    return agents(StoreView.of(store), Scope.NONE);
-  }
-
   public static Set<String> agents(StoreView store, Scope scope) {
     Set<String> agents = new TreeSet<>();
     // In this order, because a rotation leaves the tombstone before it removes the journal.
@@ -62,10 +58,6 @@ public final class ActivityJournals {
   }
 
   /** Returns an agent's valid records, oldest first. */
-  public static List<ActivityRecord> read(JournalStore store, String agent) {
-    return read(StoreView.of(store), Scope.NONE, agent);
-  }
-
   public static List<ActivityRecord> read(StoreView store, Scope scope, String agent) {
     JournalName name = in(scope).journal(agent);
     List<byte[]> lines = List.of();

@@ -58,14 +58,6 @@ public final class ActivityReader {
   private List<OptionalLong> versions = List.of();
   private @Nullable Set<String> listed;
 
-  public ActivityReader(JournalStore store, TimeSource time) {
-    this(StoreView.of(store), time);
-  }
-
-  public ActivityReader(StoreView store, TimeSource time) {
-    this(store, time, Scope.NONE);
-  }
-
   public ActivityReader(JournalStore store, TimeSource time, Scope scope) {
     this(StoreView.of(store), time, scope);
   }

@@ -78,7 +78,7 @@ public enum AgentJournals implements JournalKind<AgentRecord, AgentState> {
 
   /** Reads only the current journal of an agent. */
   public static Biography biography(StoreView store, JournalName agent) {
-    return biography(agent, current(store, agent));
+    return biography(agent, List.of(read(store, agent)));
   }
 
   /** Does the same, and lets sessions vouch for the processes that cannot be seen from here. */
@@ -86,15 +86,16 @@ public enum AgentJournals implements JournalKind<AgentRecord, AgentState> {
     return Biography.of(
         agent.id(),
         SyncSpaces.scopeOf(agent.space()),
-        current(store, agent),
+        List.of(read(store, agent)),
         held -> signs.probe(held).provenAlive() ? ProcessLife.RUNNING : ProcessLife.UNKNOWN);
   }
 
-  private static List<AgentState> current(StoreView store, JournalName agent) {
+  /** Reads the current journal of an agent, which is blank if there is none. */
+  public static AgentState read(StoreView store, JournalName agent) {
     return new JournalReader<>(KIND, store)
         .read(agent)
-        .map(it -> List.of(it.state()))
-        .orElse(List.of());
+        .map(JournalReader.Reading::state)
+        .orElseGet(AgentState::new);
   }
 
   /** Reads the archived journals of an agent too. */

@@ -352,16 +352,12 @@ public final class AgentReader {
     Map<JournalName, AgentState> states = new TreeMap<>();
     for (JournalName agent : agents) {
       try {
-        states.put(agent, state(afterwards, agent));
+        states.put(agent, AgentJournals.read(afterwards, agent));
       } catch (StoreException unreadable) {
         // The next read reports that.
       }
     }
     return states;
-  }
-
-  private static AgentState state(StoreView from, JournalName agent) {
-    return read(from, agent).map(JournalReader.Reading::state).orElseGet(AgentState::new);
   }
 
   private static Optional<JournalReader.Reading<AgentState>> read(

@@ -88,7 +88,13 @@ final class WorkerTries {
           State.LOST,
           at,
           Optional.empty(),
-          Optional.of(new Fault(at, record.reason(), ErrorDetail.NONE)));
+          Optional.of(
+              new Fault(
+                  at,
+                  record.reason(),
+                  ErrorDetail.NONE,
+                  Optional.of(record.reason()),
+                  Optional.empty())));
     }
   }
 

@@ -3,6 +3,7 @@ package io.agentsync.internal.inspect;
 import io.agentsync.internal.diagnosis.KnownCause;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
+import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.history.CountedGeneration;
 import io.agentsync.internal.history.NotableWaits;
 import io.agentsync.internal.history.WaitChains;
@@ -10,6 +11,8 @@ import io.agentsync.internal.history.WaitCharges;
 import io.agentsync.internal.history.WaitCharges.Roots;
 import io.agentsync.internal.history.WaitCharges.Waiter;
 import io.agentsync.internal.inspect.WaiterLives.Suspect;
+import io.agentsync.internal.registry.Biography;
+import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
@@ -24,6 +27,7 @@ import io.agentsync.model.report.ChargedWait.Close;
 import io.agentsync.model.report.ChargedWait.Heading;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitHistory.Failed;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,6 +48,23 @@ final class ChargeCollector {
   private static final int MOST_ASIDE = 2_000;
 
   private static final long MOST_CHAIN_BYTES = Runtime.getRuntime().maxMemory() / 4;
+
+  /**
+   * One wait, as the statistics count it.
+   *
+   * @param attempts its one generation, or the attempts at a phase in their order
+   * @param failure present if its last attempt has failed
+   */
+  record JoinedWait(
+      ScopedName name,
+      List<Generation> attempts,
+      CountedGeneration counted,
+      Optional<Failed> failure) {
+
+    Generation last() {
+      return attempts.getLast();
+    }
+  }
 
   private record Uncharged(Heading heading, WaitCharges charges, Roots roots) {}
 
@@ -211,5 +232,33 @@ final class ChargeCollector {
       return Close.PASSED;
     }
     return last.excused().isEmpty() ? Close.REPAIRED : Close.EXCUSED;
+  }
+
+  /** Adds to the waits without a known cause that an awaited agent was restarted after a crash. */
+  static List<ChargedWait> withCrashes(List<ChargedWait> waits, Registries agents) {
+    agents.prefetch(waits.stream().flatMap(it -> suspectsOf(it).stream()).toList());
+    return waits.stream().map(it -> withCrash(it, agents)).toList();
+  }
+
+  private static List<ScopedName> suspectsOf(ChargedWait wait) {
+    Scope scope = wait.heading().name().scope();
+    return wait.heading().cause().isPresent()
+        ? List.of()
+        : wait.waitedFor().stream().map(it -> ScopedName.ofAgent(it, scope)).toList();
+  }
+
+  private static ChargedWait withCrash(ChargedWait wait, Registries agents) {
+    Instant began = wait.heading().began();
+    Instant ended = wait.heading().ended().filter(began::isBefore).orElse(began);
+    for (ScopedName agent : suspectsOf(wait)) {
+      Biography life = agents.biography(agent);
+      for (int next = Math.max(1, life.countBy(began)); next < life.countBy(ended); next++) {
+        Ending before = life.starts().get(next - 1).ending();
+        if (before.isCrash()) {
+          return wait.because(before instanceof Ending.Died ? CauseKind.DIED : CauseKind.FAILED);
+        }
+      }
+    }
+    return wait;
   }
 }

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -252,5 +253,19 @@ public final class JobIndex {
               : JobJournals.cancellation(store, id).map(it -> Map.of(id, it)).orElse(Map.of());
     }
     return cancellations;
+  }
+
+  /** Returns all jobs or all runs, sorted. Of a run, only tombstones may be left. */
+  public static List<Scope> allScopes(StoreView store, boolean jobs) {
+    if (!jobs) {
+      return store.spaces(SyncSpaces.SYNC_POINTS).stream()
+          .filter(it -> it.run().isPresent())
+          .map(SyncSpaces::scopeOf)
+          .toList();
+    }
+    Set<String> ids = new TreeSet<>(JobJournals.current(store));
+    ids.addAll(JobJournals.past(store));
+    store.list(JobJournals.CANCELED).forEach(it -> ids.add(it.id()));
+    return ids.stream().map(Scope::ofJob).toList();
   }
 }

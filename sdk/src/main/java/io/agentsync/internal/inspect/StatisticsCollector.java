@@ -8,6 +8,7 @@ import io.agentsync.internal.history.CountedGeneration;
 import io.agentsync.internal.history.MemberChanges;
 import io.agentsync.internal.history.Statistics;
 import io.agentsync.internal.history.WaitCharges;
+import io.agentsync.internal.inspect.ChargeCollector.JoinedWait;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
@@ -133,7 +134,7 @@ public final class StatisticsCollector {
             costs.byAgent(),
             costs.syncPoints(),
             costs.costliest(),
-            new CrashCauses(agents).addedTo(costs.longest()),
+            ChargeCollector.withCrashes(costs.longest(), agents),
             cut),
         List.of());
   }

@@ -51,10 +51,9 @@ import java.util.stream.Stream;
  * can be read.
  *
  * @param store the store
- * @param kind the kind of journals that sync points have
  * @param time the clock of this process
  */
-public record StoreCheck(JournalStore store, String kind, TimeSource time) {
+public record StoreCheck(JournalStore store, TimeSource time) {
 
   private static final Instant EARLIEST = Instant.parse("2025-01-01T00:00:00Z");
 
@@ -229,7 +228,11 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
   }
 
   private List<Space> spaces(StoreView view) {
-    return Stream.of(kind, SyncSpaces.GATHERS, SyncSpaces.JOB_POINTS, SyncSpaces.JOB_GATHERS)
+    return Stream.of(
+            SyncSpaces.SYNC_POINTS,
+            SyncSpaces.GATHERS,
+            SyncSpaces.JOB_POINTS,
+            SyncSpaces.JOB_GATHERS)
         .flatMap(it -> view.spaces(it).stream())
         .toList();
   }

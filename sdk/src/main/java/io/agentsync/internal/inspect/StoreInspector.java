@@ -1,38 +1,56 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.diagnosis.CanceledJob;
+import io.agentsync.internal.diagnosis.facts.TrackRecord;
+import io.agentsync.internal.evidence.Diagnoser;
 import io.agentsync.internal.evidence.Registries;
+import io.agentsync.internal.evidence.RelatedSyncPoints;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.evidence.Teams;
 import io.agentsync.internal.follow.JournalHistory;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.PhaseMarks;
 import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.history.JournalExplainer;
+import io.agentsync.internal.history.MemberChanges;
+import io.agentsync.internal.history.StoryFolds;
 import io.agentsync.internal.inspect.Examination.Examined;
 import io.agentsync.internal.inspect.Examination.SpaceReader;
 import io.agentsync.internal.inspect.SubjectReader.InSpace;
+import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.JournalTranscript;
 import io.agentsync.internal.syncpoint.PhaseAttempt;
 import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
+import io.agentsync.model.SyncStory;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.MemberChange;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Story;
 import io.agentsync.model.report.Team;
 import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.report.Whereabouts;
 import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -168,9 +186,36 @@ public final class StoreInspector {
     }
     String place = point.space().in(store.location());
     StoreView view = store.whole(List.of(point.space()));
-    return new EarlierGeneration(view, time, point, generation, audience)
-        .diagnose(subjects.read(view, point.space()))
-        .orElseThrow(() -> new UnknownSyncPointException(point.id(), generation, place));
+    // The other sync points of the run explain a timeout without a stored cause.
+    List<Subject> all = new ArrayList<>(subjects.read(view, point.space()));
+    Reading<SyncPoint> journal =
+        new JournalHistory(view)
+            .read(point)
+            .with(generation)
+            .orElseThrow(() -> new UnknownSyncPointException(point.id(), generation, place));
+    Moment now = time.now();
+    Subject whole = Subject.of(point, journal, now).orElseThrow();
+    all.removeIf(other -> other.name().equals(point));
+    all.add(whole);
+
+    List<Generation> generations = journal.state().generations();
+    Generation wanted = journal.state().generation(generation).orElseThrow();
+    Subject earlier =
+        new Subject(
+            point,
+            SyncStatuses.status(point.id(), wanted, now).inRun(point.space().run()),
+            Optional.of(wanted),
+            TrackRecord.of(generations.subList(0, generations.indexOf(wanted))).withRoundOf(wanted),
+            whole.seen(),
+            whole.problems(),
+            whole.torn());
+    RelatedSyncPoints runs = new RelatedSyncPoints(view, time, List::of);
+    return new Diagnoser(
+            all,
+            new Registries(view, time).withAllOf(List.of(point.space())).in(point.space()),
+            id -> runs.inOtherRuns(point.space(), id),
+            now)
+        .diagnoseEarlier(earlier, audience);
   }
 
   /** Returns the sync point at which each blocked agent is waiting, skipping unreadable ones. */
@@ -226,13 +271,52 @@ public final class StoreInspector {
   public Story story(JournalName point) {
     JobIndex jobs = jobsFor(point);
     List<Space> spaces = List.of(point.space());
-    return WaitStory.of(
-            history.read(point),
-            point,
-            time.now(),
-            jobs,
-            failures(store.whole(spaces), jobs, spaces))
-        .orElseThrow(() -> unknown(point));
+    JournalHistory.Found found = history.read(point);
+    Moment now = time.now();
+    FailureCollector failures = failures(store.whole(spaces), jobs, spaces);
+    Scope scope = SyncSpaces.scopeOf(point.space());
+    Set<Long> succeeded = new HashSet<>();
+    Map<Long, Long> rounds = new HashMap<>();
+    StoryFolds folds = new StoryFolds();
+    MemberChanges members = new MemberChanges();
+    Map<Long, List<MemberChange>> changes = new HashMap<>();
+    for (JournalTranscript journal : found.journals()) {
+      if (journal.counts()) {
+        SyncPoint state = journal.state();
+        changes.putAll(members.in(state));
+        state.generations().stream()
+            .filter(it -> it.end().filter(end -> end.outcome().success()).isPresent())
+            .forEach(it -> succeeded.add(it.number()));
+        for (Generation generation : state.generations()) {
+          generation.asPhase().ifPresent(it -> rounds.put(generation.number(), it.round()));
+          // A failure must not vanish into a fold because its job was canceled later.
+          folds.add(generation, CanceledJob.standingOf(generation, scope, /* canceled= */ false));
+        }
+        failures.accept(point, state);
+      }
+    }
+    List<Story.Line> lines = new ArrayList<>();
+    found
+        .journals()
+        .forEach(journal -> lines.addAll(JournalExplainer.explain(journal, scope, changes, now)));
+    found.unreadable().forEach(problem -> lines.add(JournalExplainer.unreadable(problem)));
+    if (lines.isEmpty()) {
+      throw unknown(point);
+    }
+    Optional<Generation> newest = found.newest().flatMap(reading -> reading.state().newest());
+    List<WaitHistory.Failed> failed = failures.take();
+    SyncStory story =
+        new SyncStory(
+            point.id(),
+            lines.stream().map(Story.Line::line).toList(),
+            newest.flatMap(Generation::end).map(End::outcome),
+            found.damaged(),
+            found.unreadable(),
+            failed.stream().map(WaitHistory.Failed::generation).toList());
+    long number = newest.map(Generation::number).orElse(0L);
+    Standing standing = newest.map(it -> jobs.standingOf(point, it)).orElse(Standing.ORDINARY);
+    return new Story(
+        story, lines, failed, succeeded, rounds, number, standing, folds.result(changes));
   }
 
   /** Returns a collector for the statistics of a run, a job or the whole store. */

@@ -3,9 +3,9 @@
  * Nothing here participates in a sync point. The subpackages cover jobs, health and the cleanup.
  *
  * <ul>
- *   <li>{@code StoreInspector}, {@code WaitStory} and {@code StatisticsCollector} read the status,
- *       diagnosis, history and statistics. {@code StoreCheck} runs the checks for {@code sync-diag
- *       doctor}, and {@code OperatorRepairs} repairs generations.
+ *   <li>{@code StoreInspector} and {@code StatisticsCollector} read the status, diagnosis, history
+ *       and statistics. {@code StoreCheck} runs the checks for {@code sync-diag doctor}, and {@code
+ *       OperatorRepairs} repairs generations.
  *   <li>The reports on many waits share {@code JobIndex}, which knows the jobs, {@code
  *       SubjectReader}, which reads the waits, and {@code Examination}, which finds their causes.
  *   <li>The survey cache spares them what has not changed: {@code JobCache} for finished jobs, and

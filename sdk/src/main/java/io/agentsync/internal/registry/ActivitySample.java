@@ -3,7 +3,6 @@ package io.agentsync.internal.registry;
 import io.agentsync.model.Moment;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ThreadEvidence;
-import io.agentsync.model.report.Sleeps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -73,25 +72,6 @@ public record ActivitySample(
         false,
         ExecutingThread.UNKNOWN,
         WaitsFor.NOBODY);
-  }
-
-  /** Creates a sample that holds only observations, and only the wall-clock time. */
-  public ActivitySample(
-      Instant lastProgress,
-      boolean progressing,
-      int earlierSteps,
-      Duration longestEarlierStep,
-      Optional<ThreadEvidence> thread,
-      Optional<ProcessEvidence> processes) {
-    this(
-        Sleeps.wallOnly(lastProgress),
-        progressing,
-        earlierSteps,
-        longestEarlierStep,
-        thread,
-        processes,
-        false,
-        false);
   }
 
   public Instant lastProgress() {

@@ -125,33 +125,7 @@ public sealed interface AgentRecord {
       Optional<Application> application,
       Duration waited)
       implements Dated {
-    public StatusChange(
-        String op,
-        String registration,
-        AgentStatus status,
-        Optional<String> action,
-        Optional<String> needs,
-        Optional<Proposal> proposal,
-        Moment at,
-        Optional<Duration> expected,
-        boolean processEnded) {
-      this(
-          op,
-          registration,
-          status,
-          action,
-          needs,
-          proposal,
-          at,
-          expected,
-          processEnded,
-          ErrorDetail.NONE,
-          false,
-          Optional.empty(),
-          Duration.ZERO);
-    }
-
-    /** Creates a record that says nothing about the agent's process. */
+    /** Creates a record that says nothing about a failure, an application or a wait. */
     public StatusChange(
         String op,
         String registration,
@@ -161,19 +135,20 @@ public sealed interface AgentRecord {
         Optional<Proposal> proposal,
         Moment at,
         Optional<Duration> expected) {
-      this(op, registration, status, action, needs, proposal, at, expected, false);
-    }
-
-    /** Creates a record without an expected duration. */
-    public StatusChange(
-        String op,
-        String registration,
-        AgentStatus status,
-        Optional<String> action,
-        Optional<String> needs,
-        Optional<Proposal> proposal,
-        Moment at) {
-      this(op, registration, status, action, needs, proposal, at, Optional.empty());
+      this(
+          op,
+          registration,
+          status,
+          action,
+          needs,
+          proposal,
+          at,
+          expected,
+          false,
+          ErrorDetail.NONE,
+          false,
+          Optional.empty(),
+          Duration.ZERO);
     }
 
     @Override
@@ -181,58 +156,24 @@ public sealed interface AgentRecord {
       agent.change(op, registration, current -> current.after(this));
     }
 
-    public StatusChange with(ErrorDetail other) {
-      return new StatusChange(
-          op,
-          registration,
-          status,
-          action,
-          needs,
-          proposal,
-          at,
-          expected,
-          processEnded,
-          other,
-          stopped,
-          application,
-          waited);
+    public StatusChange failing(ErrorDetail how, boolean isStop) {
+      return with(processEnded, how, isStop, application, waited);
+    }
+
+    StatusChange withProcessEnded(boolean value) {
+      return with(value, detail, stopped, application, waited);
     }
 
     StatusChange applying(Optional<Application> to) {
-      return new StatusChange(
-          op,
-          registration,
-          status,
-          action,
-          needs,
-          proposal,
-          at,
-          expected,
-          processEnded,
-          detail,
-          stopped,
-          to,
-          waited);
+      return with(processEnded, detail, stopped, to, waited);
     }
 
     StatusChange afterWaiting(Duration time) {
-      return new StatusChange(
-          op,
-          registration,
-          status,
-          action,
-          needs,
-          proposal,
-          at,
-          expected,
-          processEnded,
-          detail,
-          stopped,
-          application,
-          time);
+      return with(processEnded, detail, stopped, application, time);
     }
 
-    StatusChange withStopped(boolean value) {
+    private StatusChange with(
+        boolean ended, ErrorDetail how, boolean isStop, Optional<Application> to, Duration time) {
       return new StatusChange(
           op,
           registration,
@@ -242,11 +183,11 @@ public sealed interface AgentRecord {
           proposal,
           at,
           expected,
-          processEnded,
-          detail,
-          value,
-          application,
-          waited);
+          ended,
+          how,
+          isStop,
+          to,
+          time);
     }
   }
 

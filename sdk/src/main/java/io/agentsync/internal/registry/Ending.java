@@ -15,7 +15,8 @@ public sealed interface Ending {
   default boolean isCrash() {
     return switch (this) {
       case Died it -> !it.idle();
-      case Failed it -> !it.mayBeStop() && !it.hasPassedOn();
+      case Failed it ->
+          !it.mayBeStop() && !it.hasPassedOn() && !GuestDroppedException.isIn(it.detail());
       case Exited it -> !it.inRun();
       case Removed it -> it.failure().filter(Ending::isCrash).isPresent();
       case Running _, Finished _, Stopped _, PassedOn _, Replaced _ -> false;

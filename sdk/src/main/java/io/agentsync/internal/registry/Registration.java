@@ -217,54 +217,30 @@ public record Registration(
   }
 
   Registration with(ReportedProgress other) {
-    return new Registration(
-        op,
-        number,
-        session,
-        slot,
-        process,
-        profile,
-        since,
-        status,
-        action,
-        need,
-        proposal,
-        lastSeen,
-        Optional.of(other),
-        detail,
-        stopped);
+    return with(process, lastSeen, Optional.of(other));
   }
 
   /** Returns this registration after a person has given the agent what it needs. */
   public Registration withoutNeed() {
     Optional<String> none = Optional.empty();
-    return after(new StatusChange(op, op, status, none, none, proposal, lastSeen));
+    return after(
+        new StatusChange(op, op, status, none, none, proposal, lastSeen, Optional.empty()));
   }
 
   /** Returns this registration with another process standing in for the agent. */
   public Registration as(AgentProcess standIn) {
-    return new Registration(
-        op,
-        number,
-        session,
-        slot,
-        Optional.of(standIn),
-        profile,
-        since,
-        status,
-        action,
-        need,
-        proposal,
-        lastSeen,
-        progress,
-        detail,
-        stopped);
+    return with(Optional.of(standIn), lastSeen, progress);
   }
 
   Registration seenAt(Moment at) {
+    return with(process, at, progress);
+  }
+
+  private Registration with(
+      Optional<AgentProcess> its, Moment seen, Optional<ReportedProgress> reported) {
     return new Registration(
-        op, number, session, slot, process, profile, since, status, action, need, proposal, at,
-        progress, detail, stopped);
+        op, number, session, slot, its, profile, since, status, action, need, proposal, seen,
+        reported, detail, stopped);
   }
 
   /** Something that an agent needs from a person, such as a permission, and since when. */

@@ -64,11 +64,6 @@ public record UpdateAgent(
   }
 
   /** An agent that reports its status needs nothing from a person. Its proposal stays. */
-  public static UpdateAgent status(AgentStatus status, Optional<String> action) {
-    return status(status, action, Optional.empty());
-  }
-
-  /** Like the other form, with the time that the action is expected to take. */
   public static UpdateAgent status(
       AgentStatus status, Optional<String> action, Optional<Duration> expected) {
     return of((op, current, at) ->
@@ -80,7 +75,7 @@ public record UpdateAgent(
   public static UpdateAgent failed(String error, ErrorDetail detail) {
     return of((op, current, at) ->
         change(op, current, AgentStatus.ERROR, Optional.of(error), current.proposal(), at)
-            .with(detail));
+            .failing(detail, false));
   }
 
   /**
@@ -89,23 +84,22 @@ public record UpdateAgent(
   public static UpdateAgent commandStopped(String exit, ErrorDetail detail) {
     return of((op, current, at) ->
         change(op, current, AgentStatus.ERROR, Optional.of(exit), current.proposal(), at)
-            .with(detail)
-            .withStopped(current.run().isEmpty()));
+            .failing(detail, current.run().isEmpty()));
   }
 
   /** Records that a process has ended, if the agent still is that process. */
   public static UpdateAgent processEnded(AgentProcess process) {
     return of((op, current, at) ->
         new StatusChange(
-            op,
-            current.op(),
-            current.status(),
-            Optional.empty(),
-            current.need().map(Registration.Need::what),
-            current.proposal(),
-            at,
-            Optional.empty(),
-            current.process().equals(Optional.of(process))));
+                op,
+                current.op(),
+                current.status(),
+                Optional.empty(),
+                current.need().map(Registration.Need::what),
+                current.proposal(),
+                at,
+                Optional.empty())
+            .withProcessEnded(current.process().equals(Optional.of(process))));
   }
 
   public static UpdateAgent propose(Proposal proposal) {
@@ -118,8 +112,7 @@ public record UpdateAgent(
   public static UpdateAgent repeat(Registration earlier) {
     return of((op, current, at) ->
         change(op, current, earlier.status(), earlier.action(), earlier.proposal(), at)
-            .with(earlier.detail())
-            .withStopped(earlier.stopped()));
+            .failing(earlier.detail(), earlier.stopped()));
   }
 
   private static StatusChange change(
@@ -129,7 +122,8 @@ public record UpdateAgent(
       Optional<String> action,
       Optional<Proposal> proposal,
       Moment at) {
-    return new StatusChange(op, current.op(), status, action, Optional.empty(), proposal, at);
+    return new StatusChange(
+        op, current.op(), status, action, Optional.empty(), proposal, at, Optional.empty());
   }
 
   private static UpdateAgent of(RecordFactory factory) {

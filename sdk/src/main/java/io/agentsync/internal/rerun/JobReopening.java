@@ -102,14 +102,10 @@ public record JobReopening(
       Optional<Plan> plan, long attempt, Map<String, ResultReference> large, long resultBytes) {}
 
   /**
-   * Reopens one gather, or all that suit the purpose. Nothing is written unless all can be read.
+   * Reopens one gather, or all that suit the purpose, and passes on each as it was read. Nothing is
+   * written unless all can be read.
    */
-  public ReopenReport run(Purpose purpose, Optional<String> gatherId, boolean dryRun) {
-    return run(purpose, gatherId, dryRun, (id, gather) -> {});
-  }
-
-  /** Like the other form, and passes on each gather as it was read. */
-  ReopenReport run(
+  public ReopenReport run(
       Purpose purpose, Optional<String> gatherId, boolean dryRun, BiConsumer<String, Gather> seen) {
     List<Plan> plans = plans(purpose, gatherId, resumes(purpose), seen);
     List<Item> expected = plans.stream().map(it -> item(it, it.expected())).toList();

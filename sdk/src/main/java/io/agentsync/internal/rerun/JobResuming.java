@@ -129,7 +129,7 @@ public final class JobResuming {
     if (found.accepts()) {
       extend(gatherId, found.renewal());
     } else if (JobJournals.cancellation(StoreView.of(store), reopening.job()).isEmpty()) {
-      reopening.run(new Replace(plan), Optional.of(gatherId), false);
+      reopening.run(new Replace(plan), Optional.of(gatherId), false, (id, gather) -> {});
     }
   }
 

@@ -176,7 +176,7 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
   /** Makes the agent active, if its last execution has left another status. */
   public void activate() {
     if (before != AgentStatus.ACTIVE) {
-      update(AgentStatus.ACTIVE, "running again");
+      update(AgentStatus.ACTIVE, "running again", Optional.empty());
     }
   }
 
@@ -188,11 +188,6 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
   }
 
   /** Updates the status of the agent, unless another process has taken it over. */
-  public void update(AgentStatus status, String action) {
-    update(status, action, Optional.empty());
-  }
-
-  /** Like the other form, with the time that the action is expected to take. */
   public void update(AgentStatus status, String action, Optional<Duration> expected) {
     if (registered) {
       agents.leased().updateIfHeld(agent, status, action, expected);

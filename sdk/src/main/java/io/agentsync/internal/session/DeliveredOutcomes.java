@@ -96,10 +96,6 @@ final class DeliveredOutcomes {
 
   private volatile String sessionId = "";
 
-  DeliveredOutcomes(Moment began) {
-    this(began, null);
-  }
-
   /**
    * Creates an instance for a session.
    *

@@ -132,7 +132,7 @@ public final class StoreSession {
       this.delivered = new DeliveredOutcomes(began, shared);
     } else {
       this.clock = null;
-      this.delivered = new DeliveredOutcomes(began);
+      this.delivered = new DeliveredOutcomes(began, null);
     }
     this.context = SessionContext.of(store, store.openSession(start), time, ticker, limits);
 

@@ -48,15 +48,7 @@ public record DeliverOperation(
       boolean optional,
       Origin origin) {
     public Content(Optional<StoredPayload> result, long bytes, Optional<StoredFailure> failure) {
-      this(result, bytes, failure, ErrorDetail.NONE);
-    }
-
-    public Content(
-        Optional<StoredPayload> result,
-        long bytes,
-        Optional<StoredFailure> failure,
-        ErrorDetail detail) {
-      this(result, bytes, failure, detail, false, Origin.NONE);
+      this(result, bytes, failure, ErrorDetail.NONE, false, Origin.NONE);
     }
 
     /** Returns the same result, to be delivered only if the journal has room for it. */

@@ -87,19 +87,8 @@ public sealed interface GatherRecord extends SyncRecord
         Optional<StoredPayload> payload,
         long bytes,
         Optional<StoredFailure> failure,
-        Moment at,
-        ErrorDetail detail) {
-      this(op, agent, payload, bytes, failure, at, detail, false);
-    }
-
-    public Deliver(
-        String op,
-        String agent,
-        Optional<StoredPayload> payload,
-        long bytes,
-        Optional<StoredFailure> failure,
         Moment at) {
-      this(op, agent, payload, bytes, failure, at, ErrorDetail.NONE);
+      this(op, agent, payload, bytes, failure, at, ErrorDetail.NONE, false);
     }
 
     /** Returns whether the result is stored in a journal of its own (G-17). */

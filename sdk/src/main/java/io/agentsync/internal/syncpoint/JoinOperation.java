@@ -192,7 +192,7 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
 
     @Override
     public JoinOperation givenUp() {
-      return new WithdrawArrival(request, arrival, missed);
+      return new WithdrawArrival(request, arrival, missed, Optional.empty());
     }
 
     @Override
@@ -230,7 +230,7 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
 
     @Override
     public JoinOperation givenUp() {
-      return new WithdrawArrival(request, arrival, missed);
+      return new WithdrawArrival(request, arrival, missed, Optional.empty());
     }
 
     @Override
@@ -283,10 +283,6 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
       List<EndedGeneration> missed,
       Optional<WithdrawalReason> because)
       implements JoinOperation {
-
-    WithdrawArrival(JoinRequest request, Arrive arrival, List<EndedGeneration> missed) {
-      this(request, arrival, missed, Optional.empty());
-    }
 
     public WithdrawArrival with(Optional<WithdrawalReason> reason) {
       return new WithdrawArrival(request, arrival, missed, reason);

@@ -30,18 +30,14 @@ public record Membership(
     Set<String> admits) {
 
   /** What a plain call says. */
-  public static final Membership NONE = new Membership(List.of(), Set.of());
+  public static final Membership NONE =
+      new Membership(List.of(), Set.of(), Set.of(), Optional.empty());
 
   public Membership {
     phases = List.copyOf(phases);
     team = Names.sorted(team);
     guests = Names.sorted(guests);
     admits = Names.sorted(admits);
-  }
-
-  /** Creates what a member of a team without guests says. */
-  public Membership(List<String> phases, Set<String> team) {
-    this(phases, team, Set.of(), Optional.empty());
   }
 
   /** Creates what a member says when it makes its call. */

@@ -199,12 +199,7 @@ public record JobStory(
       String message,
       ErrorDetail detail,
       Optional<String> error,
-      Optional<String> printed) {
-    /** Creates a fault whose message says all that is known. */
-    public Fault(Instant at, String message, ErrorDetail detail) {
-      this(at, message, detail, Optional.of(message), Optional.empty());
-    }
-  }
+      Optional<String> printed) {}
 
   /**
    * An agent of the job.

@@ -69,24 +69,7 @@ public record WaitStatus(
   }
 
   public WaitStatus in(Team its, PhaseStatus asPhase) {
-    return new WaitStatus(
-        status,
-        gather,
-        excuses,
-        absences,
-        scope,
-        standing,
-        awaitedRetries,
-        awaitsRerun,
-        stage,
-        death,
-        setbacks,
-        Optional.of(asPhase),
-        Optional.of(its),
-        sleeps,
-        desertion,
-        withdrawals,
-        workers);
+    return with(status, death, setbacks, Optional.of(asPhase), Optional.of(its));
   }
 
   /** Returns the same wait, whose team knows which of its members have crashed. */
@@ -108,24 +91,7 @@ public record WaitStatus(
   }
 
   public WaitStatus withDeath(Explanation event) {
-    return new WaitStatus(
-        status,
-        gather,
-        excuses,
-        absences,
-        scope,
-        standing,
-        awaitedRetries,
-        awaitsRerun,
-        stage,
-        Optional.of(event),
-        setbacks,
-        phase,
-        team,
-        sleeps,
-        desertion,
-        withdrawals,
-        workers);
+    return with(status, Optional.of(event), setbacks, phase, team);
   }
 
   public WaitStatus(
@@ -215,8 +181,17 @@ public record WaitStatus(
     all.add(status);
     all.sort(Comparator.comparingLong(SyncStatus::generation));
     SyncStatus newest = all.removeLast();
+    return with(newest, death, List.copyOf(all), phase, team);
+  }
+
+  private WaitStatus with(
+      SyncStatus shown,
+      Optional<Explanation> event,
+      List<SyncStatus> others,
+      Optional<PhaseStatus> asPhase,
+      Optional<Team> its) {
     return new WaitStatus(
-        newest,
+        shown,
         gather,
         excuses,
         absences,
@@ -225,10 +200,10 @@ public record WaitStatus(
         awaitedRetries,
         awaitsRerun,
         stage,
-        death,
-        List.copyOf(all),
-        phase,
-        team,
+        event,
+        others,
+        asPhase,
+        its,
         sleeps,
         desertion,
         withdrawals,

@@ -52,12 +52,14 @@ class ActivityRecordCodecTest {
                     AT,
                     Sleeps.wallOnly(AT),
                     new ActivitySample(
-                        AT,
+                        Sleeps.wallOnly(AT),
                         true,
                         6,
                         Duration.ofSeconds(3),
                         Optional.empty(),
-                        Optional.of(processes))),
+                        Optional.of(processes),
+                        false,
+                        false)),
                 new Arrived(AT, new ManualTime().now()),
                 new Rejected(AT, AT, "p", "its payload is empty")))
         .toList();
@@ -70,7 +72,15 @@ class ActivityRecordCodecTest {
     return new Sampled(
         AT,
         Sleeps.wallOnly(AT),
-        new ActivitySample(AT, false, 0, Duration.ZERO, Optional.of(thread), Optional.empty()));
+        new ActivitySample(
+            Sleeps.wallOnly(AT),
+            false,
+            0,
+            Duration.ZERO,
+            Optional.of(thread),
+            Optional.empty(),
+            false,
+            false));
   }
 
   @ParameterizedTest

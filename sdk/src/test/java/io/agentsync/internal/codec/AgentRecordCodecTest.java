@@ -98,7 +98,8 @@ class AgentRecordCodecTest {
         new Register("r", 1, NONE, NONE, Optional.empty(), Optional.of(PROCESS), PROFILE, AT),
         new Register(
             "r", 1, NONE, NONE, Optional.empty(), Optional.of(PROCESS.asStarter()), PROFILE, AT),
-        new StatusChange("c", "r", AgentStatus.ERROR, NONE, NONE, Optional.empty(), AT),
+        new StatusChange(
+            "c", "r", AgentStatus.ERROR, NONE, NONE, Optional.empty(), AT, Optional.empty()),
         new StatusChange(
             "c",
             "r",
@@ -106,7 +107,8 @@ class AgentRecordCodecTest {
             Optional.of("fails"),
             Optional.of("permission to run \"x\""),
             Optional.of(PROPOSAL),
-            AT),
+            AT,
+            Optional.empty()),
         new StatusChange(
             "c",
             "r",
@@ -222,7 +224,8 @@ class AgentRecordCodecTest {
                     Optional.of("x" + longest.repeat(2)),
                     NONE,
                     Optional.empty(),
-                    AT)))
+                    AT,
+                    Optional.empty())))
         .isInstanceOf(InvalidRequestException.class)
         .hasMessageContaining("64 KiB");
   }

@@ -148,6 +148,14 @@ class CriticalPathTest {
     return new Sampled(
         at(0),
         Sleeps.wallOnly(at(second)),
-        new ActivitySample(at(0), false, 0, Duration.ZERO, Optional.of(thread), Optional.empty()));
+        new ActivitySample(
+            Sleeps.wallOnly(at(0)),
+            false,
+            0,
+            Duration.ZERO,
+            Optional.of(thread),
+            Optional.empty(),
+            false,
+            false));
   }
 }

@@ -12,6 +12,7 @@ import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.internal.registry.SignsOfLife.SessionLife;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.InternalModel;
 import io.agentsync.model.report.FailureOrigin;
 import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
@@ -28,6 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BiographyTest {
   private static final ErrorDetail THROWN =
       ErrorDetail.ofException(new IllegalStateException("no luck"), List.of());
+  private static final ErrorDetail DROPPED =
+      InternalModel.errorDetail("", "", false, GuestDroppedException.class.getName(), List.of());
 
   private final List<AgentState> journals =
       new ArrayList<>(List.of(AgentState.startingAt(Head.FIRST)));
@@ -56,6 +59,7 @@ class BiographyTest {
           java block-passes-on                  | 1 PassedOn
           java throws                           | 1 Failed*
           java passes-on                        | 1 Failed
+          java dropped                          | 1 Failed
           java kill                             | 1 Died*
           java error kill                       | 1 Failed*
           java idle kill                        | 1 Died
@@ -233,11 +237,13 @@ class BiographyTest {
       case "works" -> append(status(AgentStatus.ACTIVE, step));
       case "idle" -> append(status(AgentStatus.INACTIVE, step));
       case "error" -> append(status(AgentStatus.ERROR, step));
-      case "throws" -> append(status(AgentStatus.ERROR, step).with(THROWN));
-      case "passes-on" -> append(status(AgentStatus.ERROR, step).with(FailureOrigin.failedWait()));
+      case "throws" -> append(status(AgentStatus.ERROR, step).failing(THROWN, false));
+      case "passes-on" ->
+          append(status(AgentStatus.ERROR, step).failing(FailureOrigin.failedWait(), false));
+      case "dropped" -> append(status(AgentStatus.ERROR, step).failing(DROPPED, false));
       case "exit-3" -> append(exit(3));
       case "exit-143" -> append(exit(143));
-      case "command-stops" -> append(exit(143).withStopped(true));
+      case "command-stops" -> append(exit(143).failing(ErrorDetail.NONE, true));
       case "refused" -> append(new AgentRecord.Refused(op(writer), held(), at(second)));
       case "returns" -> append(new Deregister(op(writer), held(), at(second)));
       case "operator" -> append(new Deregister(op("operator"), held(), at(second)));
@@ -301,7 +307,8 @@ class BiographyTest {
         Optional.of(action),
         Optional.empty(),
         Optional.empty(),
-        at(second));
+        at(second),
+        Optional.empty());
   }
 
   private void stop(boolean exited) {

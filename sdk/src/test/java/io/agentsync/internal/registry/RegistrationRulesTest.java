@@ -103,7 +103,8 @@ class RegistrationRulesTest {
             Optional.of("builds"),
             Optional.of("an answer"),
             Optional.of(proposal),
-            TestRecords.at(5));
+            TestRecords.at(5),
+            Optional.empty());
     Registration asked =
         fold(register("a", 1, "s"), asking, beat("c", "a", 30), replacing("d", 2, "s", "a"))
             .registration()

@@ -62,6 +62,7 @@ class ReportedProgressTest {
         Optional.of("action"),
         Optional.empty(),
         Optional.empty(),
-        at(seconds));
+        at(seconds),
+        Optional.empty());
   }
 }

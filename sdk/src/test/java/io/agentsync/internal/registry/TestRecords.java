@@ -66,7 +66,8 @@ final class TestRecords {
         Optional.of("does " + op),
         Optional.empty(),
         Optional.empty(),
-        at(5));
+        at(5),
+        Optional.empty());
   }
 
   static Heartbeat beat(String op, String registration, long seconds) {

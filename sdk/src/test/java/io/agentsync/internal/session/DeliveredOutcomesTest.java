@@ -18,7 +18,7 @@ class DeliveredOutcomesTest {
   private static final Space OTHER_RUN = new Space("syncpoints", Optional.of("s"));
 
   private final ManualClock time = new ManualClock("here");
-  private final DeliveredOutcomes delivered = new DeliveredOutcomes(time.now());
+  private final DeliveredOutcomes delivered = new DeliveredOutcomes(time.now(), null);
 
   @Test
   void sp04_anAgentBeginsAnewInOneRun_andAlone() {

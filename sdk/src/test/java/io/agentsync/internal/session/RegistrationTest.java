@@ -296,7 +296,7 @@ class RegistrationTest {
     other.agents.updates().deregister(AgentJournals.of("a"));
     Registration taken = other.register("a");
 
-    lease.update(AgentStatus.ERROR, "too late");
+    lease.update(AgentStatus.ERROR, "too late", Optional.empty());
     lease.deregister();
 
     assertThat(info("a").status()).isEqualTo(AgentStatus.ACTIVE);

@@ -125,7 +125,8 @@ public final class ArriveCommand extends Subcommand<ExitCode> {
         WaitCommand.await(synchronizer, ended, false, TIME_TO_READ)
             .orElseThrow(() -> WaitCommand.interrupted(ended));
     SyncReport outcome =
-        SyncReport.of(synchronizer.location(), call.scope(), Optional.of(agent), result);
+        SyncReport.of(
+            synchronizer.location(), call.scope(), Optional.of(agent), result, Optional.empty());
     ExitCode code = call.printOutcome(TimelyRead.withRound(call, outcome));
     if (call.resumedSince().isEmpty()) {
       ReplayedArrival.warning(call.scope(), agent, options, result)

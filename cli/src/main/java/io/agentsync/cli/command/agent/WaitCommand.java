@@ -12,6 +12,7 @@ import io.agentsync.cli.invocation.SuggestedCommand;
 import io.agentsync.cli.live.ReceiptReader;
 import io.agentsync.cli.render.JobAdvice;
 import io.agentsync.cli.render.agent.GatherReport;
+import io.agentsync.cli.render.agent.ResultView;
 import io.agentsync.cli.render.agent.SyncReport;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.GatherStatus;
@@ -32,6 +33,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -133,7 +135,11 @@ public final class WaitCommand extends Subcommand<ExitCode> {
                 synchronizer,
                 reads,
                 SyncReport.of(
-                    synchronizer.location(), call.scope(), Optional.empty(), result.get()),
+                    synchronizer.location(),
+                    call.scope(),
+                    Optional.empty(),
+                    result.get(),
+                    Optional.empty()),
                 Optional.empty());
         if (!result.get().canceled() && result.get().generation() == first.generation()) {
           noteIfOld(first, maxWait.minus(rest.get()));
@@ -217,7 +223,17 @@ public final class WaitCommand extends Subcommand<ExitCode> {
     GatherReport outcome =
         ended.isPresent()
             ? GatherReport.of(report.store(), report.scope(), Optional.empty(), ended.get(), now)
-            : new GatherReport(report, status, List.of(), now);
+            : new GatherReport(
+                report,
+                status,
+                List.of(),
+                now,
+                Map.of(),
+                new ResultView.Whole(),
+                ShownNames.STORED,
+                Optional.empty(),
+                List.of(),
+                report.success());
     Optional<WaitDiagnosis> explained = open.filter(any -> ended.isEmpty());
     if (explained.isEmpty() && !status.failures().isEmpty()) {
       explained = call.admin().reports().explain(id.syncId(), report.generation());

@@ -69,21 +69,6 @@ public record GatherReport(
   private static final int MOST_REASONS = 10;
   private static final int LONGEST_REASON = 1_000;
 
-  /** Creates a report without error details, which shows the results whole. */
-  public GatherReport(SyncReport outcome, GatherStatus status, List<String> warnings, Instant now) {
-    this(
-        outcome,
-        status,
-        warnings,
-        now,
-        Map.of(),
-        new ResultView.Whole(),
-        ShownNames.STORED,
-        Optional.empty(),
-        List.of(),
-        outcome.success());
-  }
-
   /** Returns the same report with another view of the results. */
   public GatherReport showing(ResultView other) {
     return new GatherReport(
@@ -100,7 +85,7 @@ public record GatherReport(
   public static GatherReport of(
       String store, Scope scope, Optional<String> lead, Gathered<?> gathered, Instant now) {
     return new GatherReport(
-        SyncReport.of(store, scope, lead, gathered.result()),
+        SyncReport.of(store, scope, lead, gathered.result(), Optional.empty()),
         withLostResults(gathered),
         gathered.warnings(),
         now,

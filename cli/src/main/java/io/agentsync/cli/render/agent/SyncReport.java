@@ -89,12 +89,6 @@ public record SyncReport(
 
   /** Reports the result of an agent or, without one, the outcome that a user waited for. */
   public static SyncReport of(
-      String store, Scope scope, Optional<String> agent, SyncResult result) {
-    return of(store, scope, agent, result, Optional.empty());
-  }
-
-  /** Does the same for an agent that may have given up. */
-  public static SyncReport of(
       String store,
       Scope scope,
       Optional<String> agent,

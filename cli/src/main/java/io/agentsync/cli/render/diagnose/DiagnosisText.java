@@ -215,7 +215,9 @@ public final class DiagnosisText {
     if (hasFinding("uncollected-results") && wait.uncollected()) {
       lines.add("");
       lines.add(style.plain("No lead has collected these deliveries."));
-      lines.addAll(new GatherNotes(store, List.of(wait), now, style).advice(List.of(wait)));
+      lines.addAll(
+          new GatherNotes(store, List.of(wait), now, style, ShortScopes.NONE)
+              .advice(List.of(wait)));
     }
     return lines;
   }

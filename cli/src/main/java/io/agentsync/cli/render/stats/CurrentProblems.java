@@ -1,6 +1,7 @@
 package io.agentsync.cli.render.stats;
 
 import io.agentsync.cli.render.CauseLines;
+import io.agentsync.cli.render.ShortScopes;
 import io.agentsync.cli.text.Table;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
@@ -87,7 +88,7 @@ record CurrentProblems(StoreReport report, List<Explanation> causes, Instant now
             .toList();
     List<String> lines = new ArrayList<>();
     for (Explanation each : waits.stream().limit(MOST_WAITS).toList()) {
-      lines.addAll(style.wrap(CauseLines.headline(each, now, style), 2));
+      lines.addAll(style.wrap(CauseLines.headline(each, ShortScopes.NONE, now, style), 2));
     }
     if (waits.size() > MOST_WAITS) {
       String note = "and %d more (use list to see each wait)".formatted(waits.size() - MOST_WAITS);

@@ -151,7 +151,9 @@ public record Facts(
       return false;
     }
 
-    boolean isStopped(AgentInfo agent);
+    default boolean isStopped(AgentInfo agent) {
+      return false;
+    }
 
     /** Returns whether an agent's {@code exec} has ended, and its command cannot be seen. */
     default boolean hasLostItsExec(AgentInfo agent) {
@@ -209,7 +211,9 @@ public record Facts(
     /** Returns the IDs of all registered agents, and perhaps of earlier ones. */
     Set<String> names();
 
-    List<AgentInfo> proposing();
+    default List<AgentInfo> proposing() {
+      return List.of();
+    }
 
     /** Returns the parts that were needed so far, and cannot be read. */
     List<Problem> problems();

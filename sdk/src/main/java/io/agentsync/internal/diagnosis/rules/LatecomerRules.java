@@ -1,5 +1,6 @@
 package io.agentsync.internal.diagnosis.rules;
 
+import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Latecomer;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
@@ -14,7 +15,9 @@ import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.MissedGeneration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -219,5 +222,28 @@ public final class LatecomerRules {
             .flatMap(it -> it.session().stream())
             .anyMatch(agent.waitingSessions()::contains);
     return sameProcess ? cause.hinting(pool) : cause;
+  }
+
+  /** Finds out whether agents are waiting for others that had already waited for them. */
+  public static Optional<MissedGeneration> missedGeneration(Facts facts) {
+    SyncStatus open = facts.status();
+    Generation before = facts.past().previous().orElse(null);
+    if (!open.open() || before == null) {
+      return Optional.empty();
+    }
+    End end = before.end().orElseThrow();
+    Set<String> late = new HashSet<>(open.arrived());
+    late.removeAll(before.arrived());
+    if (!Present.isRecent(end.due(), open.startedAt().orElse(facts.now()))) {
+      // An agent that was already at work then is late, however long it took.
+      late.removeIf(agent -> !Past.ranDuringPreviousGeneration(agent, facts));
+    }
+    Set<String> gone = new HashSet<>(before.arrived());
+    gone.retainAll(open.missing());
+    // An agent that has been restarted since may be on its way.
+    gone.removeIf(agent -> Past.startedAfterPreviousGeneration(agent, facts));
+    return late.isEmpty() || gone.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new MissedGeneration(before.number(), end.outcome(), end.due(), late, gone));
   }
 }

@@ -321,10 +321,6 @@ public record EndedAgentText(CauseText text) {
         : Text.EMPTY;
   }
 
-  private static Text error(String words, Optional<String> error) {
-    return error(words, error, Optional.empty());
-  }
-
   private static Text error(String words, Optional<String> error, Optional<String> ownReason) {
     return error
         .filter(it -> !it.isEmpty())
@@ -373,7 +369,7 @@ public record EndedAgentText(CauseText text) {
         restarted
             ? " ended without recording an exit code"
             : Text.of(" is no longer running", seen),
-        error("; error: %s", died.error()));
+        error("; error: %s", died.error(), Optional.empty()));
   }
 
   private static boolean mayLackMemory(Death death) {

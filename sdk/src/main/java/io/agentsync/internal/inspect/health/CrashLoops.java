@@ -2,7 +2,6 @@ package io.agentsync.internal.inspect.health;
 
 import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Ending;
-import io.agentsync.internal.registry.GuestDroppedException;
 import io.agentsync.internal.registry.Start;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
@@ -29,9 +28,7 @@ final class CrashLoops {
       if (ending instanceof Ending.Finished || ending instanceof Ending.Removed) {
         break;
       }
-      // Drops have thresholds of their own, in DroppedGuests.
-      boolean counts = ending.isCrash() && !GuestDroppedException.isIn(start.errorDetail());
-      if (counts && !start.endedBy().plus(RECENT).isBefore(now)) {
+      if (ending.isCrash() && !start.endedBy().plus(RECENT).isBefore(now)) {
         crashes.add(start);
       }
     }

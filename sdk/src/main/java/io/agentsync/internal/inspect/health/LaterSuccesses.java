@@ -2,6 +2,7 @@ package io.agentsync.internal.inspect.health;
 
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.history.Instants;
 import io.agentsync.internal.inspect.JobIndex;
 import io.agentsync.internal.inspect.SettledJob;
 import io.agentsync.internal.registry.Biography;
@@ -22,7 +23,6 @@ import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -110,14 +109,13 @@ public final class LaterSuccesses {
     StoreView store = job.view();
     Map<String, Instant> waits = new TreeMap<>();
     Map<String, Instant> agents = new TreeMap<>();
-    BinaryOperator<Instant> latest = BinaryOperator.maxBy(Comparator.naturalOrder());
     for (JournalName name : store.list(SyncSpaces.syncPoints(job.covered()))) {
       successes(new SyncPointReader(store), name)
-          .forEach(it -> waits.merge(key(name), it.at(), latest));
+          .forEach(it -> waits.merge(key(name), it.at(), Instants::later));
     }
     for (JournalName name : store.list(AgentJournals.in(job.covered()))) {
       finished(AgentJournals.wholeBiography(store, name))
-          .forEach(it -> agents.merge(key(name), it.at(), latest));
+          .forEach(it -> agents.merge(key(name), it.at(), Instants::later));
     }
     return new SettledJob.Successes(waits, agents);
   }

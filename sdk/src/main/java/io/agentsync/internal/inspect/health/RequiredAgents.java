@@ -12,25 +12,30 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.AgentTrouble;
 import io.agentsync.model.report.Culprit;
 import io.agentsync.model.report.Culprit.Condition;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.ProblemBuilder;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.StoreReport;
+import io.agentsync.model.report.Team;
 import io.agentsync.model.text.ErrorSummary;
+import io.agentsync.model.text.NameOrder;
 import io.agentsync.model.text.NearNames;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Says what has become of the agents that should be running. */
+/** Says what has become of the agents that should be running, by name or by capability. */
 public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
 
   static final String NO_HEARTBEAT =
@@ -56,7 +61,7 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
                     exits,
                     Phrases.time(CrashLoops.RECENT),
                     CrashLoops.runningAgain(agent, time.now().wall()));
-        missing.add(problem(id, Condition.MISSING, Optional.empty(), words));
+        missing.add(notRunning(id, Optional.empty(), words));
       } else if (liveness != Liveness.ALIVE && liveness != Liveness.LATE) {
         missing.add(agent.isEmpty() ? unknown(id, agents, required) : ended(agent));
       }
@@ -64,9 +69,8 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
     return missing.stream().map(it -> withError(it, troubled)).toList();
   }
 
-  private HealthProblem problem(
-      String id, Condition condition, Optional<Instant> stoppedAt, String message) {
-    return problem(id, condition, stoppedAt, Text.quote(message, message));
+  private HealthProblem notRunning(String id, Optional<Instant> stoppedAt, String message) {
+    return problem(id, Condition.MISSING, stoppedAt, Text.quote(message, message));
   }
 
   private HealthProblem problem(
@@ -92,7 +96,7 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
     return AgentProblems.withErrors(missing.toBuilder().errors(errors).build(), troubled);
   }
 
-  static long recentExits(Biography agent, Instant now) {
+  private static long recentExits(Biography agent, Instant now) {
     Instant since = now.minus(CrashLoops.RECENT);
     return agent.starts().stream()
         .filter(it -> it.hasLeft() && it.lastSign().isAfter(since))
@@ -101,9 +105,8 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
 
   private HealthProblem unknown(String id, AgentFacts agents, Set<String> required) {
     List<String> others = agents.names().stream().filter(it -> !required.contains(it)).toList();
-    return problem(
+    return notRunning(
         id,
-        Condition.MISSING,
         Optional.empty(),
         "is not running, and the store has no record of it"
             + NearNames.question(NearNames.of(id, others)));
@@ -118,16 +121,13 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
           agent.lacksOnlyHeartbeats()
               ? "is not known to be running: its last heartbeat was %s ago (%s); " + NO_HEARTBEAT
               : "is not known to be running: it was last seen %s ago (%s)";
-      return problem(
-          id,
-          Condition.MISSING,
-          Optional.empty(),
-          words.formatted(ago(info.lastSeen()), info.liveness()));
+      return notRunning(
+          id, Optional.empty(), words.formatted(ago(info.lastSeen()), info.liveness()));
     }
     String ago = ago(agent.lastSign());
     if (ending.isClean()) {
       String words = "is not running: it stopped or was deregistered %s ago";
-      return problem(id, Condition.MISSING, Optional.of(agent.lastSign()), words.formatted(ago));
+      return notRunning(id, Optional.of(agent.lastSign()), words.formatted(ago));
     }
     Text how =
         error(ending)
@@ -153,5 +153,82 @@ public record RequiredAgents(StoreView store, TimeSource time, Scope scope) {
 
   private String ago(Instant then) {
     return Phrases.since(then, time.now().wall());
+  }
+
+  /** Returns a problem for each capability that has fewer agents than it should. */
+  public List<HealthProblem> missingCapabilities(Map<String, Integer> required, StoreReport found) {
+    List<HealthProblem> missing = new ArrayList<>();
+    List<Team> teams = required.isEmpty() ? List.of() : found.teams();
+    required.forEach((capability, least) -> {
+      List<String> running =
+          found.roster().agents().stream()
+              .filter(it ->
+                  it.info().syncCapabilities().contains(capability)
+                      && isAlive(it)
+                      && !it.isDropped(teams))
+              .filter(it -> it.scope().equals(ScopedName.registryOf(scope)))
+              .map(it -> it.name().id())
+              .toList();
+      if (running.size() < least) {
+        missing.add(shortage(capability, least, running));
+      }
+    });
+    return missing;
+  }
+
+  /** An agent that has failed may stay registered while its process is running. */
+  private static boolean isAlive(AgentEntry agent) {
+    Liveness liveness = agent.info().liveness();
+    return (liveness == Liveness.ALIVE || liveness == Liveness.LATE)
+        && !agent.calledOff()
+        && !agent.isUnhealthy();
+  }
+
+  private HealthProblem shortage(String capability, int least, List<String> running) {
+    String message =
+        "%s it, but %d %s required%s, so start %d more"
+            .formatted(
+                running.isEmpty()
+                    ? "no running agent has"
+                    : running.size() == 1
+                        ? "1 running agent has"
+                        : running.size() + " running agents have",
+                least,
+                least == 1 ? "is" : "are",
+                running.isEmpty()
+                    ? ""
+                    : " (running: " + Phrases.some(NameOrder.sorted(running)) + ")",
+                least - running.size());
+    return new ProblemBuilder(
+            HealthProblem.Type.CAPABILITY,
+            ScopedName.ofAgent("capability " + capability, scope),
+            Severity.ERROR,
+            Text.quote(message, message))
+        .run(Scope.NONE)
+        .stoppedAt(enoughUntil(capability, least - running.size(), running))
+        .build();
+  }
+
+  /**
+   * Returns when the capability became short, if clean stops alone have caused that. An agent that
+   * keeps exiting gets no time to restart.
+   */
+  private Optional<Instant> enoughUntil(String capability, int lacking, List<String> running) {
+    Registries registries = new Registries(store, time);
+    AgentFacts agents = registries.in(SyncSpaces.syncPoints(scope));
+    List<String> others = agents.names().stream().filter(it -> !running.contains(it)).toList();
+    registries.prefetch(others.stream().map(it -> ScopedName.ofAgent(it, scope)).toList());
+    Instant now = time.now().wall();
+    return others.stream()
+        .map(agents::biography)
+        .filter(it ->
+            !it.isEmpty()
+                && it.ending().isClean()
+                && it.latest().last().profile().capabilities().contains(capability))
+        .filter(it -> recentExits(it, now) < CrashLoops.FEWEST_ENDINGS)
+        .map(Biography::lastSign)
+        .sorted(Comparator.reverseOrder())
+        .skip(lacking - 1L)
+        .findFirst();
   }
 }

@@ -5,6 +5,7 @@ import io.agentsync.internal.evidence.Silence;
 import io.agentsync.internal.inspect.Examination;
 import io.agentsync.internal.registry.Application;
 import io.agentsync.internal.registry.Biography;
+import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentActivity.Step;
@@ -13,6 +14,7 @@ import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Names;
 import io.agentsync.model.Severity;
+import io.agentsync.model.SyncState;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.report.Activities;
 import io.agentsync.model.report.AgentEntry;
@@ -59,7 +61,6 @@ final class StandstillFinder {
   private final Map<ScopedName, AgentActivity> activities;
   private final List<WaitStatus> waits;
   private final List<Team> teams;
-  private final DownMembers downMembers;
   private final List<QuietTeam> quietTeams = new ArrayList<>();
 
   StandstillFinder(
@@ -67,12 +68,11 @@ final class StandstillFinder {
       Roster roster,
       Scope covered,
       List<WaitStatus> waits,
-      List<Team> cleanedUp,
+      List<Team> known,
       Instant now) {
     this.read = read;
     this.now = now;
     this.waits = waits;
-    this.downMembers = new DownMembers(read, waits);
     this.running =
         roster.agents().stream()
             .filter(it -> covered.run().isEmpty() || covered.equals(it.worksIn()))
@@ -81,8 +81,7 @@ final class StandstillFinder {
     Activities found = read.activities(running.stream().map(AgentEntry::name).toList());
     this.activities = found.byAgent();
     this.silence = new Silence(now, any -> found.sleeps());
-    this.teams = new ArrayList<>(Team.among(waits));
-    teams.addAll(cleanedUp);
+    this.teams = new ArrayList<>(known);
     teams.addAll(teamsBeforeFirstArrival());
     this.sincePhasesBegan =
         read.sleepsSince(teams.stream().flatMap(it -> it.phaseStart().stream()).toList());
@@ -345,7 +344,7 @@ final class StandstillFinder {
     if (since == null) {
       return Optional.empty();
     }
-    List<Biography> down = downMembers.of(team, names);
+    List<Biography> down = downMembers(team, names);
     QuietTeam quiet =
         new QuietTeam(team, Names.sorted(down.stream().map(Biography::name).toList()));
     quietTeams.add(quiet);
@@ -399,5 +398,51 @@ final class StandstillFinder {
             + (mayBeStuck.size() == 1
                 ? " is stuck, remove what is blocking it, or restart it."
                 : " are stuck, remove what is blocking them, or restart them.");
+  }
+
+  /**
+   * Returns the named members whose stop or death is on record, and that their team may still need.
+   * It can do without a guest.
+   */
+  private List<Biography> downMembers(Team team, Set<String> present) {
+    List<ScopedName> absent =
+        team.members().stream()
+            .filter(it -> !present.contains(it))
+            .map(it -> ScopedName.ofAgent(it, team.scope()))
+            .toList();
+    if (absent.isEmpty()) {
+      return List.of();
+    }
+    // All runs share their agents, so an agent of that name may have moved on to another run.
+    List<Biography> members =
+        read.withHistories(absent).stream()
+            .filter(it -> it.latest().run().equals(team.scope().run()))
+            .toList();
+    // Only a member's return shows that a team has finished. The others may be closing down.
+    if (members.stream().anyMatch(it -> it.latest().hasReturned())) {
+      return List.of();
+    }
+    return members.stream()
+        .filter(it -> isDown(it) && !haveContinuedWithout(it, team, present))
+        .toList();
+  }
+
+  private static boolean isDown(Biography member) {
+    return switch (member.ending()) {
+      case Ending.Stopped _, Ending.Failed _, Ending.PassedOn _ -> true;
+      case Ending.Exited it -> it.inRun();
+      case Ending.Died it -> !it.idle();
+      case Ending.Running _, Ending.Finished _, Ending.Removed _, Ending.Replaced _ -> false;
+    };
+  }
+
+  /** The others may have excused the member, or formed a smaller team with other phases. */
+  private boolean haveContinuedWithout(Biography member, Team team, Set<String> present) {
+    Instant ended = member.lastSign();
+    return waits.stream()
+        .filter(it -> it.scope().equals(team.scope()) && it.countsAs(SyncState.COMPLETED))
+        .map(WaitStatus::status)
+        .filter(it -> it.arrived().containsAll(present) && !it.arrived().contains(member.name()))
+        .anyMatch(it -> it.endedAt().filter(ended::isBefore).isPresent());
   }
 }

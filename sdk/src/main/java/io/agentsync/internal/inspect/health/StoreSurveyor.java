@@ -224,7 +224,7 @@ public final class StoreSurveyor {
               jobs,
               new FormerWorkers(subjects, whole),
               (view, some) -> subjects.read(view, some, diagnoses));
-      agents = new TroubledAgents(whole, time, jobs.covered(), jobs);
+      agents = new TroubledAgents(whole, time, jobs);
       guests = new DroppedGuests(whole, jobs, time.now().wall());
     }
 
@@ -293,7 +293,7 @@ public final class StoreSurveyor {
                         HealthProblem.Type.UNWRITABLE_STORE, jobs.view().location(), it)));
         StandstillFinder finder =
             new StandstillFinder(
-                examination, roster, jobs.covered(), current, cleanedUp, time.now().wall());
+                examination, roster, jobs.covered(), current, teams, time.now().wall());
         problems.addAll(finder.problems(quiet));
         problems.addAll(guests.problems(examination, roster, teams));
         quietTeams = finder.quietTeams();

@@ -3,6 +3,7 @@ package io.agentsync.internal.inspect.health;
 import io.agentsync.internal.diagnosis.rules.Present;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.evidence.WholeRegistry;
+import io.agentsync.internal.history.Instants;
 import io.agentsync.internal.inspect.ArchivedWaits;
 import io.agentsync.internal.inspect.Examination;
 import io.agentsync.internal.inspect.Examination.Examined;
@@ -62,10 +63,10 @@ final class TroubledAgents {
   /** When each worker was last seen in an abandoned gather outside jobs, which no one needs. */
   private final Map<String, Instant> abandoned = new HashMap<>();
 
-  TroubledAgents(StoreView store, TimeSource time, Scope covered, JobIndex jobs) {
+  TroubledAgents(StoreView store, TimeSource time, JobIndex jobs) {
     this.store = store;
     this.time = time;
-    this.covered = covered;
+    this.covered = jobs.covered();
     this.jobs = jobs;
   }
 
@@ -83,7 +84,7 @@ final class TroubledAgents {
         agents.stream()
             .filter(it -> it.name().equals(Programs.AGENT))
             .findFirst()
-            .flatMap(VanishedRuns::lastFailureOf)
+            .flatMap(VanishedFailures::lastFailureOf)
             .ifPresent(at -> lastFailedRuns.put(scope.id(), at));
       }
       return;
@@ -104,7 +105,7 @@ final class TroubledAgents {
     lastFailedRuns.putAll(job.lastFailedRuns());
   }
 
-  /** Returns what tells {@link VanishedRuns} which jobs to read. */
+  /** Returns what tells {@link VanishedFailures} which jobs to read. */
   Map<String, Instant> lastFailedRuns() {
     return lastFailedRuns;
   }
@@ -136,7 +137,7 @@ final class TroubledAgents {
         .workersSeen()
         .forEach((worker, at) -> {
           if (!gather.hasCountedSuccess(worker)) {
-            abandoned.merge(worker, at.wall(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+            abandoned.merge(worker, at.wall(), Instants::later);
           }
         });
   }

@@ -8,9 +8,15 @@ import io.agentsync.internal.evidence.AgentFacts;
 import io.agentsync.internal.evidence.Diagnoser;
 import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.evidence.Subject;
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.JobIndex;
+import io.agentsync.internal.inspect.Unreadable;
+import io.agentsync.internal.judge.FailedRun;
+import io.agentsync.internal.judge.JobWait;
+import io.agentsync.internal.registry.Biography;
+import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord;
@@ -19,20 +25,22 @@ import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Problem;
-import io.agentsync.model.StoreException;
-import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.AgentTrouble;
+import io.agentsync.model.report.AgentTrouble.Concern;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.StoreReport;
 import io.agentsync.model.report.WaitProblems;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Programs;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -42,16 +50,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds recent failures that the current state no longer shows, because their waits have been
- * repeated, reopened or cleaned up. This class is not thread-safe.
+ * Finds recent failures that the current state no longer shows: those of waits that have been
+ * repeated, reopened or cleaned up, and those of programs under {@code resume} whose jobs have been
+ * run again or cleaned up. An instance serves one check.
  */
 public final class VanishedFailures {
 
   private final TimeSource time;
-  private final Scope covered;
+  private final Collection<Problem> problems;
   private final Instant since;
   private final JobIndex jobs;
 
@@ -62,35 +72,28 @@ public final class VanishedFailures {
    */
   private record Found(Explanation explanation, WaitStatus point, Optional<WaitStatus> retry) {}
 
-  public VanishedFailures(JobIndex jobs, TimeSource time, Instant since) {
+  /** Prepares a search that adds what it cannot read to {@code problems}. */
+  public VanishedFailures(
+      JobIndex jobs, TimeSource time, Instant since, Collection<Problem> problems) {
     this.time = time;
-    this.covered = jobs.covered();
+    this.problems = problems;
     this.since = since;
     this.jobs = jobs.withHistory();
   }
 
-  /**
-   * Returns the failures of waits and of {@link VanishedRuns} that a report does not show, and adds
-   * what cannot be read to {@code problems}.
-   */
-  public List<HealthProblem> withRuns(StoreReport current, Collection<Problem> problems) {
+  /** Returns the failures that a report does not show. */
+  public List<HealthProblem> besides(StoreReport current) {
     List<HealthProblem> all = new ArrayList<>();
     Set<String> marks = new HashSet<>();
-    for (Found each : besides(current.points(), problems)) {
+    for (Found each : ofWaits(current.points())) {
       all.add(WaitProblems.ofVanished(each.explanation(), each.point(), each.retry()));
       marks.addAll(all.getLast().marks());
     }
-    for (VanishedRuns.Found run :
-        new VanishedRuns(jobs, time, since, problems).besides(current, marks)) {
-      all.add(
-          AgentProblems.of(run.program()).toBuilder()
-              .vanished(run.waits(), Optional.empty())
-              .build());
-    }
+    all.addAll(ofPrograms(current, marks));
     return all;
   }
 
-  private List<Found> besides(List<WaitStatus> current, Collection<Problem> problems) {
+  private List<Found> ofWaits(List<WaitStatus> current) {
     Map<JournalName, WaitStatus> shown = new HashMap<>();
     List<String> moved = jobs.movedSince(since);
     jobs.include(moved);
@@ -109,23 +112,21 @@ public final class VanishedFailures {
     Map<JournalName, List<Generation>> suspects = new LinkedHashMap<>();
     Map<JournalName, Generation> open = new HashMap<>();
     for (JournalName name : names) {
-      try {
-        WaitStatus point = shown.get(name);
-        long decisive = point == null ? Long.MAX_VALUE : point.decisiveGeneration();
-        List<Generation> failed = new ArrayList<>();
-        for (Generation each : recent(reader, name)) {
-          if (each.number() < decisive && mayHaveFailed(each)) {
-            failed.add(each);
-          } else if (each.number() == decisive && each.open()) {
-            open.put(name, each);
-          }
-        }
-        suspects.put(name, failed);
-      } catch (StoreUnreachableException e) {
-        throw e;
-      } catch (StoreException e) {
-        problems.add(new Problem(e.place(), e.reason()));
-      }
+      Unreadable.attempt(
+          problems,
+          () -> {
+            WaitStatus point = shown.get(name);
+            long decisive = point == null ? Long.MAX_VALUE : point.decisiveGeneration();
+            List<Generation> failed = new ArrayList<>();
+            for (Generation each : recent(reader, name)) {
+              if (each.number() < decisive && mayHaveFailed(each)) {
+                failed.add(each);
+              } else if (each.number() == decisive && each.open()) {
+                open.put(name, each);
+              }
+            }
+            suspects.put(name, failed);
+          });
     }
     suspects.values().removeIf(List::isEmpty);
     suspects.keySet().removeIf(it -> jobs.cancellation(SyncSpaces.scopeOf(it.space())).isPresent());
@@ -238,7 +239,7 @@ public final class VanishedFailures {
   /** Returns the waits that cleanups have moved to the history recently. */
   private Set<JournalName> removed(StoreView store, List<String> movedJobs) {
     Set<JournalName> names = new TreeSet<>();
-    for (Space space : covered.run().isPresent() ? jobs.spaces() : jobs.runs()) {
+    for (Space space : jobs.covered().run().isPresent() ? jobs.spaces() : jobs.runs()) {
       if (!space.inJob()) {
         store
             .readTombstones(space, store.tombstones(space))
@@ -264,5 +265,119 @@ public final class VanishedFailures {
       // Reading the sync point reports the damage.
       return true;
     }
+  }
+
+  /** Returns the latest time at which a run may have failed, from the program's current journal. */
+  static Optional<Instant> lastFailureOf(Biography program) {
+    List<FailedRun> runs = FailedRun.allOf(program);
+    // The runs before a rotation are in the history.
+    Start first = program.starts().get(0);
+    if (runs.isEmpty() && first.changes().getFirst().held().number() > 1) {
+      return Optional.of(first.from());
+    }
+    return runs.stream().map(FailedRun::endedBy).max(Comparator.naturalOrder());
+  }
+
+  /**
+   * Returns the failures of programs. If a wait answers for one, its concern is {@code NONE}. The
+   * survey has seen the program of each current job, so this reads only the jobs that it points to,
+   * and those that have just been cleaned up.
+   *
+   * @param failedWaits the marks of the vanished failures of waits
+   */
+  private List<HealthProblem> ofPrograms(StoreReport current, Set<String> failedWaits) {
+    Map<Scope, List<FailedRun>> runs = failedRuns(suspects(current));
+    if (runs.isEmpty()) {
+      return List.of();
+    }
+    StoreView store =
+        jobs.view().whole(runs.keySet().stream().map(SyncSpaces::syncPoints).toList());
+    List<HealthProblem> found = new ArrayList<>();
+    runs.forEach((job, its) ->
+        Unreadable.attempt(
+            problems,
+            () -> {
+              Map<JournalName, List<Generation>> waits = waitsOf(job, store);
+              its.forEach(run -> found.add(describe(run, waits, failedWaits)));
+            }));
+    Set<String> shown =
+        current.grouped().agents().stream().map(AgentTrouble::mark).collect(Collectors.toSet());
+    found.removeIf(it -> shown.contains(it.trouble().orElseThrow().mark()));
+    return found;
+  }
+
+  /**
+   * Returns the jobs to read, each with the time of its last failure. A run that has failed since
+   * the survey has not vanished, and is left to the next check.
+   */
+  private Map<Scope, Instant> suspects(StoreReport current) {
+    Map<Scope, Instant> suspects = new TreeMap<>(Comparator.comparing(Scope::id));
+    current.lastFailedRuns().forEach((job, at) -> suspects.put(Scope.ofJob(job), at));
+    List<String> moved = jobs.movedSince(since);
+    jobs.include(moved);
+    for (String id : moved) {
+      Scope job = Scope.ofJob(id);
+      if (!jobs.current().contains(id)
+          && jobs.settled(job).map(it -> !it.troubles().lastFailedRuns().isEmpty()).orElse(true)) {
+        suspects.put(job, Instant.MAX);
+      }
+    }
+    suspects.values().removeIf(since::isAfter);
+    return suspects;
+  }
+
+  private Map<Scope, List<FailedRun>> failedRuns(Map<Scope, Instant> suspects) {
+    if (suspects.isEmpty()) {
+      return Map.of();
+    }
+    StoreView store =
+        jobs.view()
+            .prefetchWithHistory(
+                suspects.keySet().stream().map(VanishedFailures::programOf).toList());
+    Map<Scope, List<FailedRun>> runs = new LinkedHashMap<>();
+    suspects.forEach((job, until) ->
+        Unreadable.attempt(problems, () -> runs.put(job, failedRunsOf(job, until, store))));
+    runs.values().removeIf(List::isEmpty);
+    runs.keySet().removeIf(job -> jobs.cancellation(job).isPresent());
+    return runs;
+  }
+
+  private List<FailedRun> failedRunsOf(Scope job, Instant until, StoreView store) {
+    return FailedRun.allOf(AgentJournals.wholeBiography(store, programOf(job))).stream()
+        .filter(it -> !it.endedBy().isBefore(since) && !it.endedBy().isAfter(until))
+        .toList();
+  }
+
+  private static JournalName programOf(Scope job) {
+    return AgentJournals.of(job, Programs.AGENT);
+  }
+
+  private static Map<JournalName, List<Generation>> waitsOf(Scope job, StoreView store) {
+    SyncPointReader reader = new SyncPointReader(store);
+    Map<JournalName, List<Generation>> waits = new TreeMap<>();
+    for (JournalName name : reader.list(SyncSpaces.syncPoints(job))) {
+      reader.read(name).ifPresent(it -> waits.put(name, it.state().generations()));
+    }
+    return waits;
+  }
+
+  private HealthProblem describe(
+      FailedRun run, Map<JournalName, List<Generation>> generations, Set<String> failedWaits) {
+    List<JobWait> waits = new ArrayList<>();
+    generations.forEach((name, all) ->
+        run.newestOf(all)
+            .map(it -> Subject.of(name, it, time.now()))
+            .ifPresent(it -> waits.add(it.forJudge(false, time.now(), session -> false))));
+    List<JobWait> leftBehind = run.leftBehind(waits);
+    boolean answered =
+        run.hasPassedOn(waits)
+            || generations.values().stream().anyMatch(run::hasMetStopIn)
+            || leftBehind.stream()
+                .map(it -> HealthProblem.mark(it.status().name(), it.status().firstGeneration()))
+                .anyMatch(failedWaits::contains);
+    Concern concern = answered ? Concern.NONE : Concern.FAILS_ITS_JOB;
+    return AgentProblems.of(AgentTroubles.ofProgram(run.program(), leftBehind, concern)).toBuilder()
+        .vanished(waits.stream().map(JobWait::status).toList(), Optional.empty())
+        .build();
   }
 }

@@ -6,11 +6,10 @@
  *       that have failed, with the judge's verdict on each. {@code AgentProblems} turns those into
  *       problems.
  *   <li>{@code StandstillFinder} finds the agents and teams that make no progress while nobody is
- *       waiting, {@code DownMembers} the members that such a team lacks, and {@code RequiredAgents}
- *       the agents that should be running.
+ *       waiting, and {@code RequiredAgents} the agents that should be running.
  *   <li>{@code DroppedGuests} finds the guests that their teams have dropped.
  *   <li>{@code LaterSuccesses} shows which failures are out of date, and {@code VanishedFailures}
- *       and {@code VanishedRuns} find those that have come and gone between two checks.
+ *       finds those that have come and gone between two checks.
  * </ul>
  */
 @NullMarked

@@ -2,6 +2,7 @@ package io.agentsync.internal.inspect.jobs;
 
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.inspect.Unreadable;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.session.watch.SessionJobs;
@@ -11,8 +12,6 @@ import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Problem;
-import io.agentsync.model.StoreException;
-import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.CancelReport;
 import io.agentsync.model.report.Cancellation;
@@ -58,7 +57,7 @@ public record JobCanceling(
     }
     List<String> ended = new ArrayList<>();
     open.forEach(name ->
-        attempt(
+        Unreadable.attempt(
             problems,
             () -> {
               session.run(name, SessionJobs.ending(first.of(job)));
@@ -69,28 +68,19 @@ public record JobCanceling(
 
   private List<JournalName> openWaits(List<Problem> problems) {
     List<JournalName> names = new ArrayList<>();
-    attempt(problems, () -> names.addAll(store.list(SyncSpaces.gathers(Scope.ofJob(job)))));
-    attempt(problems, () -> names.addAll(store.list(SyncSpaces.syncPoints(Scope.ofJob(job)))));
+    Unreadable.attempt(
+        problems, () -> names.addAll(store.list(SyncSpaces.gathers(Scope.ofJob(job)))));
+    Unreadable.attempt(
+        problems, () -> names.addAll(store.list(SyncSpaces.syncPoints(Scope.ofJob(job)))));
     names.sort(Comparator.comparing(JournalName::id));
     SyncPointReader reader = new SyncPointReader(StoreView.of(store).prefetch(names));
     List<JournalName> open = new ArrayList<>();
     for (JournalName name : names) {
-      attempt(
+      Unreadable.attempt(
           problems,
           () ->
               reader.read(name).flatMap(it -> it.state().open()).ifPresent(any -> open.add(name)));
     }
     return open;
-  }
-
-  /** Keeps one bad journal from sparing the other waits. */
-  private static void attempt(List<Problem> problems, Runnable step) {
-    try {
-      step.run();
-    } catch (StoreUnreachableException e) {
-      throw e;
-    } catch (StoreException e) {
-      problems.add(new Problem(e.place(), e.reason()));
-    }
   }
 }

@@ -10,6 +10,7 @@ import io.agentsync.internal.history.CriticalPath;
 import io.agentsync.internal.history.TeamRounds;
 import io.agentsync.internal.inspect.FormerWorkers;
 import io.agentsync.internal.inspect.JobIndex;
+import io.agentsync.internal.inspect.Unreadable;
 import io.agentsync.internal.inspect.jobs.JobAgentReader.Read;
 import io.agentsync.internal.inspect.jobs.JobFactsReader.Job;
 import io.agentsync.internal.judge.JobTeams;
@@ -23,8 +24,6 @@ import io.agentsync.internal.registry.Start;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.Problem;
-import io.agentsync.model.StoreException;
-import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Cancellation;
 import io.agentsync.model.report.FanOutStage;
@@ -71,12 +70,7 @@ public final class JobStoryReader {
         .anyMatch(this::hasWorkedHere);
   }
 
-  /** Reads the story. Of the {@link FormerWorkers}, it has only what their gathers say. */
-  public JobStory read() {
-    return read(Set.of());
-  }
-
-  /** Does the same, and reads the journals of some agents in any case. */
+  /** Reads the story. Of the {@link FormerWorkers}, it reads only the wanted ones. */
   public JobStory read(Set<String> wanted) {
     StoryWaits waits =
         StoryWaits.read(
@@ -147,8 +141,10 @@ public final class JobStoryReader {
       problems.addAll(read.problems());
       List<Instant> signs = new ArrayList<>(arrivals.getOrDefault(name, List.of()));
       replaced(read).forEach(it -> signs.add(sessions.of(name, it).lastSeen(it).wall()));
-      boolean isOmitted = omitted.contains(AgentJournals.of(scope, name));
-      List<Sampled> samples = isOmitted ? List.of() : samples(batch, name, problems);
+      List<Sampled> samples = new ArrayList<>();
+      if (!omitted.contains(AgentJournals.of(scope, name))) {
+        Unreadable.attempt(problems, () -> samples.addAll(samples(batch, name)));
+      }
       agents.add(StoryAgent.of(read, scope, named.contains(name), samples, signs));
     }
     return agents;
@@ -167,18 +163,11 @@ public final class JobStoryReader {
     return read.agent().starts().stream().anyMatch(it -> it.run().equals(scope.run()));
   }
 
-  private List<Sampled> samples(StoreView batch, String agent, List<Problem> problems) {
-    try {
-      return ActivityJournals.read(batch, scope, agent).stream()
-          .filter(Sampled.class::isInstance)
-          .map(Sampled.class::cast)
-          .toList();
-    } catch (StoreUnreachableException e) {
-      throw e;
-    } catch (StoreException e) {
-      problems.add(new Problem(e.place(), e.reason()));
-      return List.of();
-    }
+  private List<Sampled> samples(StoreView batch, String agent) {
+    return ActivityJournals.read(batch, scope, agent).stream()
+        .filter(Sampled.class::isInstance)
+        .map(Sampled.class::cast)
+        .toList();
   }
 
   private static List<Member> members(

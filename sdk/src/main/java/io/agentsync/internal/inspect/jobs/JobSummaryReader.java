@@ -12,11 +12,15 @@ import io.agentsync.internal.inspect.jobs.JobSummarizer.Note;
 import io.agentsync.internal.judge.JobVerdict;
 import io.agentsync.internal.judge.JobWait;
 import io.agentsync.internal.registry.Biography;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Space;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.JobStatus;
+import io.agentsync.model.JobStatus.Outcome;
+import io.agentsync.model.JobStatus.Stage;
 import io.agentsync.model.Problem;
 import io.agentsync.model.Severity;
 import io.agentsync.model.StoreException;
@@ -129,7 +133,7 @@ public final class JobSummaryReader {
         throw new StoreException(problem.path(), problem.reason(), null);
       }
     }
-    return found.stream().findFirst().map(it -> JobStatuses.of(it, job.waits()));
+    return found.stream().findFirst().map(it -> statusOf(it, job.waits()));
   }
 
   private static boolean isGood(Subject wait) {
@@ -177,7 +181,7 @@ public final class JobSummaryReader {
     for (Subject wait : waits) {
       wait.newest()
           .flatMap(it -> read.diagnoser().failure(wait.name(), it, wait.past()))
-          .ifPresent(it -> notes.add(note(it.explanation())));
+          .ifPresent(it -> notes.add(note(it.explanation(), Optional.empty())));
     }
     for (Explanation each : CauseRanking.worstFirst(read.causes(), time.now().wall())) {
       // Damage is reported as a problem, and does not change how a job has ended.
@@ -192,7 +196,7 @@ public final class JobSummaryReader {
                 .flatMap(it -> read.diagnoser().describe(it, audience).death().stream())
                 .findFirst()
                 .map(Why::of);
-        notes.add(new Note(Optional.of(each.syncId()), each.over(), Why.of(each), death));
+        notes.add(note(each, death));
       }
     }
     for (Subject wait : waits) {
@@ -220,8 +224,8 @@ public final class JobSummaryReader {
         .toList();
   }
 
-  private static Note note(Explanation found) {
-    return new Note(Optional.of(found.syncId()), found.over(), Why.of(found));
+  private static Note note(Explanation found, Optional<Why> death) {
+    return new Note(Optional.of(found.syncId()), found.over(), Why.of(found), death);
   }
 
   private void addSettled(JobSummary job) {
@@ -251,5 +255,40 @@ public final class JobSummaryReader {
     new JobSummarizer(job, cleanedUp, jobs.cancellation(job.scope()).map(CanceledJob::by), notes)
         .summary()
         .ifPresent(found::add);
+  }
+
+  /** Turns the summary of a job into what an application gets. */
+  private static JobStatus statusOf(JobSummary job, List<Subject> waits) {
+    Outcome outcome =
+        switch (job.outcome()) {
+          case RUNNING -> Outcome.RUNNING;
+          case GOOD -> Outcome.COMPLETED;
+          case PARTIAL -> Outcome.PARTIAL;
+          case FAILED -> Outcome.FAILED;
+          case CANCELED -> Outcome.CANCELED;
+          case ABANDONED -> Outcome.ABANDONED;
+        };
+    List<Stage> stages =
+        waits.stream()
+            .filter(it -> it.decisive().gather().filter(gather -> !gather.isUnused()).isPresent())
+            .sorted(
+                Comparator.comparing(
+                    it -> it.gather().orElseThrow().queries().firstOpenedAt().wall()))
+            .map(it -> stage(it.name().id(), it.decisive().gather().orElseThrow()))
+            .toList();
+    return new JobStatus(
+        job.id(), outcome, job.shownWhy().map(it -> it.message().toString()), stages);
+  }
+
+  /** An attempt without a lead has the workers of the last one that had a lead. */
+  private static Stage stage(String id, Gather attempt) {
+    Gather led = attempt.lastLed().orElse(attempt);
+    Set<String> workers = led.spec().required();
+    int done = (int) attempt.succeeded().stream().filter(workers::contains).count();
+    return new Stage(
+        id,
+        led.plan().map(GatherPlan::size).orElse(workers.size()),
+        done,
+        attempt.failedWorkers().size());
   }
 }

@@ -1,6 +1,5 @@
 package io.agentsync.internal.inspect.jobs;
 
-import io.agentsync.internal.history.AgentSteps;
 import io.agentsync.internal.history.Instants;
 import io.agentsync.internal.inspect.jobs.JobAgentReader.Read;
 import io.agentsync.internal.judge.JobTeams;
@@ -8,10 +7,13 @@ import io.agentsync.internal.judge.JobVerdict;
 import io.agentsync.internal.judge.Program;
 import io.agentsync.internal.judge.ProgramText;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
+import io.agentsync.internal.registry.AgentState.Change;
 import io.agentsync.internal.registry.Biography;
 import io.agentsync.internal.registry.Ending;
+import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.Start;
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.AgentStatus;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.report.JobStory.Fault;
 import io.agentsync.model.report.JobStory.Span;
@@ -196,8 +198,7 @@ record StoryAgent(
   /** Returns its steps between the beginning and the end of the job. */
   List<Span> steps(Instant from, Instant to, List<Work> tries) {
     return Stream.concat(shared.stream(), own.stream())
-        .flatMap(it ->
-            AgentSteps.of(it, name, endOfWork(it, runs(it) ? to : lastSign(it), tries)).stream())
+        .flatMap(it -> stepsOf(it, endOfWork(it, runs(it) ? to : lastSign(it), tries)).stream())
         .filter(it -> !it.to().isBefore(from) && !it.from().isAfter(to))
         .map(it -> it.during(Instants.later(from, it.from()), Instants.earlier(to, it.to())))
         .toList();
@@ -217,5 +218,35 @@ record StoryAgent(
         .filter(it -> it.isAfter(start.from()) && !it.isAfter(end))
         .max(Comparator.naturalOrder())
         .orElse(end);
+  }
+
+  /** Returns the times in which it was at work, divided by the steps that it reported. */
+  private List<Span> stepsOf(Start start, Instant until) {
+    List<Span> steps = new ArrayList<>();
+    Span step = null;
+    for (Change change : start.changes()) {
+      Registration held = change.held();
+      Instant at = change.at().wall();
+      boolean queued =
+          held.action().isEmpty() && held.profile().metadata().containsKey(AgentInfo.QUEUED);
+      boolean works =
+          !queued && held.status() != AgentStatus.INACTIVE && held.status() != AgentStatus.ERROR;
+      Optional<String> label = held.action().filter(it -> !it.isEmpty());
+      if (step != null
+          && (!works
+              || !label.equals(step.label())
+              || held.reported().actionSince().isAfter(step.from()))) {
+        steps.add(step.during(step.from(), at));
+        step = null;
+      }
+      if (step == null && works) {
+        step =
+            new Span(name, Span.Kind.WORK, label, at, Instants.later(at, until), Optional.empty());
+      }
+    }
+    if (step != null) {
+      steps.add(step);
+    }
+    return steps;
   }
 }

@@ -4,6 +4,7 @@ import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.inspect.FormerWorkers;
+import io.agentsync.internal.inspect.JobIndex;
 import io.agentsync.internal.inspect.jobs.JobAgentReader.Read;
 import io.agentsync.internal.judge.JobFacts;
 import io.agentsync.internal.judge.JobJudge;
@@ -75,7 +76,7 @@ record UsualTime(
     List<Scope> all =
         scope.isJob() ? JobJournals.current(store).stream().map(Scope::ofJob).toList() : List.of();
     if (all.size() <= MOST_CANDIDATES) {
-      all = new RunNames(store).all(scope.isJob());
+      all = JobIndex.allScopes(store, scope.isJob());
     }
     int found = Collections.binarySearch(all, scope, Comparator.comparing(Scope::id));
     int middle = found < 0 ? -found - 1 : found;

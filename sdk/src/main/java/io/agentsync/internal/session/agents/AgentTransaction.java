@@ -18,7 +18,6 @@ import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,16 +51,11 @@ public final class AgentTransaction {
   private int appends;
   private @Nullable AgentSyncException appendFailure;
 
-  public AgentTransaction(
-      JournalStore store, JournalName name, TimeSource time, OperationIds ids, long longest) {
-    this(store, name, time, ids, longest, new HashMap<>());
-  }
-
   /**
    * Creates a transaction that shares what it learns about sessions. Death is final, so taking over
    * the thousands of agents of one session needs only one check.
    */
-  AgentTransaction(
+  public AgentTransaction(
       JournalStore store,
       JournalName name,
       TimeSource time,

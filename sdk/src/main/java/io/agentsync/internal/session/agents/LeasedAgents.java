@@ -163,7 +163,8 @@ public final class LeasedAgents {
 
   /** Gives a status to many agents that this session holds, and that have not begun to work. */
   public void updateAllIfHeld(Collection<JournalName> agents, AgentStatus status, String action) {
-    report(agents, Kind.ASSIGNMENT, UpdateAgent.status(status, Optional.of(action)));
+    report(
+        agents, Kind.ASSIGNMENT, UpdateAgent.status(status, Optional.of(action), Optional.empty()));
     agents.forEach(activity.sampled()::registeredAgain);
   }
 

@@ -1,7 +1,6 @@
 package io.agentsync.internal.session.watch;
 
 import io.agentsync.internal.follow.AgentJournals;
-import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.AgentLiveness;
@@ -11,6 +10,7 @@ import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife;
 import io.agentsync.internal.session.context.Ticker;
+import io.agentsync.internal.session.watch.AgentLives.AgentLife.State;
 import io.agentsync.internal.view.RecentlyUsed;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
@@ -43,6 +43,8 @@ public final class AgentLives {
 
   /** Lets this many reads happen back to back, so that a few quick waits are all probed. */
   private static final int PROBE_BURST = 8;
+
+  private static final String DEREGISTERED = "it was deregistered";
 
   private final WatchedAgents watched;
   private final JournalStore store;
@@ -108,11 +110,7 @@ public final class AgentLives {
 
     /** Returns empty if the agent was never registered. */
     static Optional<LastRegistration> read(StoreView store, JournalName agent) {
-      AgentState state =
-          new JournalReader<>(AgentJournals.KIND, store)
-              .read(agent)
-              .map(JournalReader.Reading::state)
-              .orElseGet(AgentState::new);
+      AgentState state = AgentJournals.read(store, agent);
       return state.newest().map(newest -> new LastRegistration(newest, state.deregistered()));
     }
 
@@ -271,7 +269,7 @@ public final class AgentLives {
       Optional<FailedBlock> failure =
           deregistered.failure().map(it -> new FailedBlock(it, deregistered.at(), newest.action()));
       return new Finding(
-          AgentLife.deregistered(observed.gone().orElse(now), false).with(failure, newest),
+          life(State.DEREGISTERED, observed, DEREGISTERED, failure, newest),
           lived(observed, newest.since(), newest.lastSeen(), deregistered.at()),
           now);
     }
@@ -280,18 +278,22 @@ public final class AgentLives {
         isOwnInJob(agent) ? sessions.probe(newest) : sessions.of(agent.id(), newest);
     AgentLiveness liveness = AgentLiveness.of(newest, session, now);
     Observation observed = observe(agent, newest, session, liveness, now);
-    AgentLife life;
-    if (newest.profile().isDetached() && newest.endedWithClient(session)) {
-      life = AgentLife.deregistered(observed.gone().orElse(now), false);
-    } else if (liveness.liveness() == Liveness.DEAD) {
-      life = AgentLife.dead(observed.gone().orElse(now), false, liveness.evidence());
-    } else {
-      life = AgentLife.alive(false, liveness.evidence());
-    }
-    return new Finding(
-        life.with(Optional.empty(), newest),
-        lived(observed, newest.since(), session.lastSeen(newest)),
-        now);
+    State state = liveness.liveness() == Liveness.DEAD ? State.DEAD : State.ALIVE;
+    AgentLife life =
+        newest.profile().isDetached() && newest.endedWithClient(session)
+            ? life(State.DEREGISTERED, observed, DEREGISTERED, Optional.empty(), newest)
+            : life(state, observed, liveness.evidence(), Optional.empty(), newest);
+    return new Finding(life, lived(observed, newest.since(), session.lastSeen(newest)), now);
+  }
+
+  private static AgentLife life(
+      State state,
+      Observation seen,
+      String evidence,
+      Optional<FailedBlock> failure,
+      Registration last) {
+    Optional<Moment> gone = state == State.ALIVE ? Optional.empty() : seen.gone();
+    return new AgentLife(state, gone, false, evidence, failure, Optional.of(last));
   }
 
   private Optional<LastRegistration> read(JournalName agent) {
@@ -353,11 +355,6 @@ public final class AgentLives {
       Optional<FailedBlock> failure,
       Optional<Registration> last) {
 
-    private AgentLife(
-        State state, Optional<Moment> goneSince, boolean livedAfter, String evidence) {
-      this(state, goneSince, livedAfter, evidence, Optional.empty(), Optional.empty());
-    }
-
     public enum State {
       UNREGISTERED,
       ALIVE,
@@ -366,23 +363,12 @@ public final class AgentLives {
     }
 
     public static final AgentLife UNREGISTERED =
-        new AgentLife(State.UNREGISTERED, Optional.empty(), false, "it is not registered");
-
-    static AgentLife alive(boolean livedAfter, String evidence) {
-      return new AgentLife(State.ALIVE, Optional.empty(), livedAfter, evidence);
-    }
-
-    static AgentLife dead(Moment since, boolean livedAfter, String evidence) {
-      return new AgentLife(State.DEAD, Optional.of(since), livedAfter, evidence);
-    }
-
-    public static AgentLife deregistered(Moment since, boolean livedAfter) {
-      return new AgentLife(
-          State.DEREGISTERED, Optional.of(since), livedAfter, "it was deregistered");
-    }
-
-    AgentLife with(Optional<FailedBlock> block, Registration newest) {
-      return new AgentLife(state, goneSince, livedAfter, evidence, block, Optional.of(newest));
-    }
+        new AgentLife(
+            State.UNREGISTERED,
+            Optional.empty(),
+            false,
+            "it is not registered",
+            Optional.empty(),
+            Optional.empty());
   }
 }

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,7 +61,7 @@ class JobStoryCostTest {
       reads = 0;
       JobStory story =
           new JobStoryReader(StoreView.of(new CombinedStore(counting(store))), time, scope(1, jobs))
-              .read();
+              .read(Set.of());
       assertThat(story.usual()).isPresent();
       assertThat(story.outcome()).isEqualTo(open ? JobOutcome.RUNNING : JobOutcome.GOOD);
       return reads;

@@ -31,6 +31,7 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -138,7 +139,13 @@ class JournalRotationTest {
     try (TestRegistry registry = new TestRegistry(store.plain(), time)) {
       registry.register("a");
       registry.agents.updates().deregister(AgentJournals.of("a"));
-      new AgentTransaction(store.plain(), AgentJournals.of("a"), time, new OperationIds("x"), SHORT)
+      new AgentTransaction(
+              store.plain(),
+              AgentJournals.of("a"),
+              time,
+              new OperationIds("x"),
+              SHORT,
+              new HashMap<>())
           .run(UpdateAgent.beat());
     }
 
