@@ -139,7 +139,9 @@ final class NewProblems {
           problem.run(), message, Optional.empty(), problem.agents(), ids, "", news.keys());
     }
     Optional<CauseKind> kind =
-        problem.isStuck() || problem.isQuiet() || problem.isOfGuest()
+        problem.isStuck()
+                || problem.isQuiet()
+                || (problem.isOfGuest() && problem.trouble().isEmpty())
             ? Optional.of(CauseKind.SILENT)
             : problem
                 .trouble()

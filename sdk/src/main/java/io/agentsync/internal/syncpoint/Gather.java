@@ -773,7 +773,10 @@ public final class Gather extends Generation {
 
   @Override
   void timeout(Timeout record) {
-    endAt(record, tally().outcomeAtDeadline(), tally().words(" by the deadline"));
+    // The record of the lead may be damaged.
+    if (plan().isPresent()) {
+      endAt(record, tally().outcomeAtDeadline(), tally().words(" by the deadline"));
+    }
   }
 
   @Override

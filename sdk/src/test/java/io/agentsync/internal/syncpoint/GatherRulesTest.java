@@ -152,6 +152,17 @@ class GatherRulesTest {
   }
 
   @Test
+  void g04_aTimeoutIsIgnoredIfTheRecordOfItsLeadIsDamaged() {
+    deliver("a", 1);
+
+    point.accept(
+        new SyncRecord.Timeout(
+            op(), gather().number(), gather().nonce(), "spec:lost", Optional.empty(), at(30)));
+
+    assertThat(gather().open()).isTrue();
+  }
+
+  @Test
   void g04_aGatherWithoutALeadCannotBeForced() {
     deliver("a", 1);
     RepairOperation force =

@@ -74,6 +74,9 @@ final class DroppedGuests {
   /** The guests that have lost their place, and have not left cleanly since. */
   private final Set<ScopedName> displaced = new HashSet<>();
 
+  /** The guests that have been dropped because they are dead, and have not been restarted. */
+  private final Map<ScopedName, AgentTrouble> dead = new HashMap<>();
+
   DroppedGuests(StoreView store, JobIndex jobs, Instant now) {
     this.store = store;
     this.jobs = jobs;
@@ -123,6 +126,9 @@ final class DroppedGuests {
     if (place == null || !place.isDropped(agent.id(), agent.worksIn(), agent.died(), teams)) {
       return false;
     }
+    if (agent.died()) {
+      dead.put(agent.name(), agent);
+    }
     if (!place.phases().isEmpty() && isRecent(agent.endedAt().orElse(now))) {
       suspects.add(new TeamName(agent.worksIn(), place.phases()));
     }
@@ -141,7 +147,9 @@ final class DroppedGuests {
       for (Drop drop : covers(team.scope) ? latestDrops(team) : List.<Drop>of()) {
         ScopedName name = ScopedName.ofAgent(drop.guest(), team.scope);
         if (isRecent(drop.at())) {
-          found.put(name, ofRecent(name, team.scope, drop, agents.get(name), teams));
+          HealthProblem problem = ofRecent(name, team.scope, drop, agents.get(name), teams);
+          AgentTrouble death = dead.get(name);
+          found.put(name, death == null ? problem : problem.toBuilder().trouble(death).build());
         }
       }
     }
@@ -219,8 +227,8 @@ final class DroppedGuests {
         name,
         scope,
         Severity.WARNING,
-        "was dropped by its team from %s in round %d, %s"
-            .formatted(drop.phase(), drop.round(), ago),
+        "%swas dropped by its team from %s in round %d, %s"
+            .formatted(dead.containsKey(name) ? "died, and " : "", drop.phase(), drop.round(), ago),
         isBack
             ? "It has been restarted or has applied again. The warning ends an hour after the drop."
             : GuestEnds.AFTER_DROP);
