@@ -167,7 +167,7 @@ class GeneratedLivesTest {
             "stats --check -o plain",
             "stats -o nagios",
             "diagnose",
-            "diagnose -o plain")) {
+            "diagnose -v")) {
       String output = output(command);
       assertThat(number(LOOP.pattern(), output)).as("%s%n%s", story(), output).isEqualTo(loop);
     }
