@@ -11,9 +11,13 @@ import io.agentsync.internal.follow.ActivityJournals;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.PhaseMarks;
+import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.GuestList;
 import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Engines;
@@ -214,8 +218,8 @@ final class Site implements AutoCloseable {
   }
 
   /**
-   * Lets the team drop a guest that does not finish its phase. An excuse stands in for a limit,
-   * which would take one step of the clock for each second.
+   * Lets the team drop a guest that does not finish its phase. This writes the excuse itself,
+   * because a limit would take one step of the clock for each second.
    */
   private void hang(String guest, boolean ignoresInterrupt) throws Exception {
     SiteAgent hung = agent(guest);
@@ -223,8 +227,23 @@ final class Site implements AutoCloseable {
     running.remove(guest);
     agent(TEAM.getFirst()).arrive();
     settle();
-    String job = scope.isJob() ? " --job " + scope.id() : "";
-    play("sync-diag excuse " + hung.phases().current() + " " + guest + job);
+    JournalName phase = SyncSpaces.syncPoints(scope).journal(hung.phases().current());
+    try (JournalStore files = Engines.open(store.toString(), Durability.PROCESS);
+        Journal journal = files.create(phase)) {
+      Generation open =
+          new SyncPointReader(files).read(phase).orElseThrow().state().open().orElseThrow();
+      SyncRecord excuse =
+          new SyncRecord.Excuse(
+              UUID.randomUUID().toString(),
+              open.number(),
+              open.nonce(),
+              guest,
+              End.BY_LIBRARY,
+              Optional.of("the team has waited 1m for the guest"),
+              time.now());
+      journal.append(List.of(SyncPointJournals.KIND.encode(excuse)));
+    }
+    settle();
     if (!waiting().isEmpty()) {
       work();
     }

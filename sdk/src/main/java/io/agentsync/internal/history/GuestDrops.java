@@ -22,7 +22,8 @@ public final class GuestDrops {
    *
    * @param inARow how many drops are known to have followed its last whole round
    */
-  public record Drop(String guest, String phase, long round, Instant at, int inARow) {}
+  public record Drop(
+      String guest, String phase, long round, Instant at, boolean byTeam, int inARow) {}
 
   private final String lastPhase;
   private final Map<String, NavigableMap<Instant, Drop>> drops = new TreeMap<>();
@@ -50,7 +51,7 @@ public final class GuestDrops {
       for (String guest : attempt.dropped()) {
         drops
             .computeIfAbsent(guest, _ -> new TreeMap<>())
-            .put(at, new Drop(guest, phase, attempt.round(), at, 1));
+            .put(at, new Drop(guest, phase, attempt.round(), at, attempt.hasExcused(guest), 1));
       }
       if (phase.equals(lastPhase)) {
         each.arrived().forEach(it -> lastRounds.merge(it, at, Instants::later));
@@ -75,7 +76,8 @@ public final class GuestDrops {
         Instants.later(
             lastRounds.getOrDefault(last.guest, Instant.MIN),
             knownSince.getOrDefault(lastPhase, Instant.MAX));
-    return new Drop(last.guest, last.phase, last.round, last.at, all.tailMap(since).size());
+    return new Drop(
+        last.guest, last.phase, last.round, last.at, last.byTeam, all.tailMap(since).size());
   }
 
   /** Returns whether older journals could add to the drops in a row of a guest. */

@@ -144,6 +144,14 @@ public record Registration(
         Optional.empty());
   }
 
+  /**
+   * Returns whether the agent says that it is working, and is neither queued nor idle nor failed.
+   */
+  public boolean isAtWork() {
+    boolean queued = action.isEmpty() && profile.metadata().containsKey(AgentInfo.QUEUED);
+    return !queued && status != AgentStatus.INACTIVE && status != AgentStatus.ERROR;
+  }
+
   /** Returns whether the end of the agent's process is on record. */
   public boolean showsDeath() {
     return process.filter(it -> it.ended() && !it.starter()).isPresent();

@@ -215,6 +215,12 @@ public final class PhaseAttempt {
     return dropped;
   }
 
+  /** Returns whether the team itself has excused a guest, as opposed to an operator. */
+  public boolean hasExcused(String guest) {
+    return barrier.excuses().stream()
+        .anyMatch(it -> it.agent().equals(guest) && it.actor().equals(End.BY_LIBRARY));
+  }
+
   boolean isPhase() {
     return before.isPhase();
   }

@@ -74,8 +74,8 @@ final class DroppedGuests {
   /** The guests that have lost their place, and have not left cleanly since. */
   private final Set<ScopedName> displaced = new HashSet<>();
 
-  /** The guests that have been dropped because they are dead, and have not been restarted. */
-  private final Map<ScopedName, AgentTrouble> dead = new HashMap<>();
+  /** The dropped guests that have died or failed, and have not been restarted. */
+  private final Map<ScopedName, AgentTrouble> down = new HashMap<>();
 
   DroppedGuests(StoreView store, JobIndex jobs, Instant now) {
     this.store = store;
@@ -126,9 +126,7 @@ final class DroppedGuests {
     if (place == null || !place.isDropped(agent.id(), agent.worksIn(), agent.died(), teams)) {
       return false;
     }
-    if (agent.died()) {
-      dead.put(agent.name(), agent);
-    }
+    down.put(agent.name(), agent);
     if (!place.phases().isEmpty() && isRecent(agent.endedAt().orElse(now))) {
       suspects.add(new TeamName(agent.worksIn(), place.phases()));
     }
@@ -146,10 +144,12 @@ final class DroppedGuests {
     for (TeamName team : suspects) {
       for (Drop drop : covers(team.scope) ? latestDrops(team) : List.<Drop>of()) {
         ScopedName name = ScopedName.ofAgent(drop.guest(), team.scope);
-        if (isRecent(drop.at())) {
+        AgentTrouble end = down.get(name);
+        // An operator who excuses a guest needs no alarm about that, unless the guest stays down.
+        if (isRecent(drop.at()) && (drop.byTeam() || end != null)) {
           HealthProblem problem = ofRecent(name, team.scope, drop, agents.get(name), teams);
-          AgentTrouble death = dead.get(name);
-          found.put(name, death == null ? problem : problem.toBuilder().trouble(death).build());
+          found.put(
+              name, end != null && end.died() ? problem.toBuilder().trouble(end).build() : problem);
         }
       }
     }
@@ -228,7 +228,11 @@ final class DroppedGuests {
         scope,
         Severity.WARNING,
         "%swas dropped by its team from %s in round %d, %s"
-            .formatted(dead.containsKey(name) ? "died, and " : "", drop.phase(), drop.round(), ago),
+            .formatted(
+                down.containsKey(name) && down.get(name).died() ? "died, and " : "",
+                drop.phase(),
+                drop.round(),
+                ago),
         isBack
             ? "It has been restarted or has applied again. The warning ends an hour after the drop."
             : GuestEnds.AFTER_DROP);

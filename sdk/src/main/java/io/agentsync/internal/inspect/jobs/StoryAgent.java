@@ -13,7 +13,6 @@ import io.agentsync.internal.registry.Ending;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.Start;
 import io.agentsync.model.AgentInfo;
-import io.agentsync.model.AgentStatus;
 import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.report.JobStory.Fault;
 import io.agentsync.model.report.JobStory.Span;
@@ -227,10 +226,7 @@ record StoryAgent(
     for (Change change : start.changes()) {
       Registration held = change.held();
       Instant at = change.at().wall();
-      boolean queued =
-          held.action().isEmpty() && held.profile().metadata().containsKey(AgentInfo.QUEUED);
-      boolean works =
-          !queued && held.status() != AgentStatus.INACTIVE && held.status() != AgentStatus.ERROR;
+      boolean works = held.isAtWork();
       Optional<String> label = held.action().filter(it -> !it.isEmpty());
       if (step != null
           && (!works
