@@ -86,7 +86,7 @@ public record StatsReport(
     SUMMARY
   }
 
-  /** Each guest adds rows, so the table of a pool leaves out details until it fits on a screen. */
+  /** Each guest adds rows, so on a terminal, a pool leaves out details until it fits. */
   @Override
   public List<String> table(TextStyle style) {
     boolean isPool =
@@ -95,7 +95,7 @@ public record StatsReport(
     List<String> lines = List.of();
     for (Detail detail : Detail.values()) {
       lines = table(style, detail);
-      if (lines.size() <= SCREEN || !isPool || verbose || checked) {
+      if (lines.size() <= SCREEN || !isPool || style.width().isEmpty() || verbose || checked) {
         break;
       }
     }
