@@ -122,7 +122,8 @@ public sealed interface Ending {
   record Died(Instant at, Optional<String> action, boolean idle) implements Ending {}
 
   /**
-   * Another process has taken the agent out of the registry, which dismisses its problems.
+   * The agent was deregistered by another process, or after it had failed. That dismisses its
+   * problems.
    *
    * @param failure the exception or the exit code with which it had stayed registered
    */

@@ -97,7 +97,7 @@ final class CrashLoopRules {
     return crashes.stream().filter(it -> !(it.ending() instanceof Ending.Exited)).count();
   }
 
-  /** A command that has left without being stopped has succeeded, which a session may not have. */
+  /** A command that leaves by itself has succeeded. A Java agent may be closed by a failing JVM. */
   private static boolean isExit(Start start) {
     Registration last = start.last();
     boolean inSession =

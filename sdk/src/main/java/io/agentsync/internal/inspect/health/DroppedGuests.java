@@ -96,7 +96,9 @@ final class DroppedGuests {
     read.diagnoser().unfinishedAgents(scope).forEach(this::noteLostPlaces);
   }
 
-  /** A fast team soon rotates a drop out of its journals, but the guest's own shows signs of it. */
+  /**
+   * A fast team soon rotates a drop out of its journals, but the guest's journal still hints at it.
+   */
   private void noteLostPlaces(Biography agent) {
     ScopedName name = ScopedName.ofAgent(agent.name(), agent.scope());
     GuestPlace stay = null;

@@ -54,9 +54,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds recent failures that the current state no longer shows: those of waits that have been
- * repeated, reopened or cleaned up, and those of programs under {@code resume} whose jobs have been
- * run again or cleaned up. An instance serves one check.
+ * Finds recent failures that the current state no longer shows. A failed wait may have been
+ * repeated, reopened or cleaned up, and the job of a failed program may have been run again or
+ * cleaned up.
+ *
+ * <p>An instance serves one check.
  */
 public final class VanishedFailures {
 
